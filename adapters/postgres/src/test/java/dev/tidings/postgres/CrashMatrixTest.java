@@ -141,10 +141,12 @@ class CrashMatrixTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {901_000, 901_001, 901_002, 901_003, 901_004, 901_005})
+    @ValueSource(longs = {901_017, 901_020})
     void a_schedule_that_runs_first_in_a_database_is_the_same_as_later(long number) throws Exception {
-        TidingsTest.Scenario failing =
-                schedule -> till(schedule).instances(2).invariant("nothing", outcome -> fail("never"));
+        var idle = Subscription.of(QUEUE).on(CoinInserted.class, (message, tx) -> {});
+        TidingsTest.Scenario failing = schedule -> schedule.service(tidings -> tidings.subscribe(idle))
+                .arrives(new CoinInserted("one", 1))
+                .invariant("nothing", outcome -> fail("never"));
         execute("""
             do $$ declare day regclass; begin
                 for day in select oid from pg_class where relname ~ '^inbox_[0-9]{8}$' loop
@@ -156,7 +158,7 @@ class CrashMatrixTest {
         var first = found(() -> matrix.replay(number, failing));
         var later = found(() -> matrix.replay(number, failing));
 
-        assertThat(first).contains("dies several times: ").isEqualTo(later);
+        assertThat(first).contains("dies several times").isEqualTo(later);
     }
 
     @Test

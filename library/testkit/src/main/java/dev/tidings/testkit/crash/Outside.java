@@ -76,14 +76,19 @@ final class Outside {
             }
     }
 
+    /** A call that returns during this check may have freed a lock. It counts as away until the next check. */
     private boolean areBack() throws SQLException {
-        for (var call : calls) if (!call.isBack() && !(call.hasWaited() && call.isBlocked())) return false;
+        for (var call : away()) if (!call.hasWaited() || !call.isBlocked()) return false;
         return true;
+    }
+
+    private List<Call<?>> away() {
+        return calls.stream().filter(call -> !call.isBack()).toList();
     }
 
     @SuppressWarnings("WaitNotInLoop") // the caller loops
     private synchronized void awaitOne() throws InterruptedException {
-        var away = calls.stream().filter(call -> !call.isBack()).toList();
+        var away = away();
         if (away.isEmpty()) return;
         wait(LOOKS_FOR_LOCKS_EVERY_MILLIS);
         away.forEach(Call::waited);
