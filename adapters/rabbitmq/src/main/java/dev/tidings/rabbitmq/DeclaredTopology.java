@@ -194,6 +194,7 @@ final class DeclaredTopology {
     }
 
     private void declareOn(Connection connection, TopologyPart part) throws IOException, TimeoutException {
+        lostParts.tellIfUnmarked(part);
         if (mode == TopologyMode.OFF) {
             inPlace(part);
             return;

@@ -76,6 +76,15 @@ final class LostParts {
         return isMissing(refusal);
     }
 
+    /** A service that declares nothing has no markers. It says so at its first queue. */
+    void tellIfUnmarked(TopologyPart wanted) {
+        var part = partOf(wanted);
+        if (mode == TopologyMode.DECLARE || part.kind() != Kind.QUEUE) return;
+        if (unmarkedQueues.add(part.name()) && unmarkedQueues.size() == 1)
+            log.info("cannot notice if somebody replaces a queue, because topology is verify or off. Only the audit"
+                    + " finds the messages that are lost then, and it needs the archive");
+    }
+
     private boolean needsMarker(Part part) {
         return part.kind() == Kind.QUEUE
                 && mode == TopologyMode.DECLARE

@@ -18,6 +18,8 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which parts a pass declares, and what the caller learns. Each declaration opens one channel. */
 @Tag("rabbitmq")
@@ -106,6 +108,24 @@ class DeclaredTopologyTest {
         declare(names.topology());
 
         assertThat(rabbit.channels()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DECLARE, 0", "VERIFY, 1", "OFF, 1"})
+    void a_service_that_may_not_declare_says_once_that_it_cannot_notice_a_replaced_queue(TopologyMode mode, int times)
+            throws Exception {
+        declare(names.topology());
+        topology = new DeclaredTopology(mode, conditions);
+
+        try (var log = new CapturedLog()) {
+            declare(names.topology());
+            topology.forget();
+            pass();
+
+            assertThat(log.text().lines())
+                    .filteredOn(line -> line.contains("cannot notice if somebody replaces"))
+                    .hasSize(times);
+        }
     }
 
     @Test
