@@ -71,7 +71,7 @@ class CrashMatrixTest {
                 + "alter function tidings.outbox_remove set search_path from current");
         execute("create table till (machine text primary key, total int not null)");
         execute("insert into till values ('one', 0), ('two', 0)");
-        // A wait for the real log would change a schedule, and this logger has no switch.
+        // A wait for the log's lock would change a schedule. slf4j-simple cannot be turned off for one class of tests.
         System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     }
 
@@ -140,6 +140,7 @@ class CrashMatrixTest {
         for (long number = 0; number < 100; number += 20) crashes.replay(number, counting);
     }
 
+    /** In these schedules, a process dies several times. The error lists the points, and so shows a difference. */
     @ParameterizedTest
     @ValueSource(longs = {901_017, 901_020})
     void a_schedule_that_runs_first_in_a_database_is_the_same_as_later(long number) throws Exception {

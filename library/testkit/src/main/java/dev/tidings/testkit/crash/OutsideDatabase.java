@@ -135,19 +135,22 @@ final class OutsideDatabase implements CrashDatabase {
         try {
             leave();
             prepareInbox();
-            leave();
         } finally { // otherwise, the next schedule would see this one's data
             aside.execute(restoration.sql());
             aside.end();
         }
     }
 
-    /** The restoration covers only rows. A service that has to create partitions would run another schedule. */
-    private void prepareInbox() {
+    /**
+     * Creates the inbox's missing partitions, because the restoration covers only rows. Otherwise the next service would
+     * create them, and these further calls would change its schedule.
+     */
+    private void prepareInbox() throws SQLException {
         try {
             seen.inbox().keep(Map.of(), KEEPS_ALL);
         } catch (SQLException | RuntimeException e) {
             log.debug("the inbox cannot be prepared, and the service will report why: {}", e.toString());
         }
+        leave(); // the call has opened a session
     }
 }

@@ -52,7 +52,7 @@ final class OutsideDatabases implements CrashSchedule.Databases {
     public void prepare() throws SQLException {
         if (restoration != null) return;
         restoration = prepared();
-        open(new Simulation(0)).close(); // the first schedule finds the database as each later one does
+        open(new Simulation(0)).close(); // leaves the database as a schedule does, so the first is like all others
     }
 
     private Restoration prepared() throws SQLException {
