@@ -11,13 +11,16 @@ import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.Trouble;
 import dev.tidings.contracts.ContractFolder;
+import dev.tidings.contracts.RecordContracts;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.stored.Depot.Audited;
 import dev.tidings.e2e.stored.Depot.Moved;
 import dev.tidings.e2e.stored.Depot.Placed;
+import dev.tidings.e2e.stored.Ferry.Drifted;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.audit.Settlements;
 import dev.tidings.operations.job.Jobs;
 import dev.tidings.operations.job.Verb;
 import dev.tidings.operations.subscription.Subscriptions;
@@ -54,6 +57,7 @@ final class DumpWriter {
         writer.writeOperations();
         writer.writeWaits();
         writer.writeLeftover();
+        writer.writeRoute();
         writer.writeMessages();
         writer.dropBinding();
     }
@@ -142,18 +146,45 @@ final class DumpWriter {
         awaitRows(1, "tidings.service_dropped");
     }
 
+    /** Lets an event reach the queue of another service, which the next broker lacks. */
+    private void writeRoute() {
+        var broker = InMemoryBroker.create();
+        try (var subscriber = Tidings.builder()
+                        .source("urn:tidings:coastguard")
+                        .broker(broker.connect())
+                        .format(CloudEventsJson.format())
+                        .subscribe(Subscription.of("coastguard").on(Drifted.class, (message, tx) -> {}))
+                        .build();
+                var tidings = application(broker).types(Drifted.class).build()) {
+            subscriber.start();
+            tidings.start();
+            tidings.inTransaction(tx -> tx.publish(new Drifted("reached", 1)));
+            awaitRows(1, "tidings.outbox_route where type = 'buoy.moved' and is_reached");
+            awaitRows(0, "tidings.outbox");
+        }
+    }
+
     private void writeMessages() throws Exception {
         var broker = InMemoryBroker.create();
-        try (var tidings = application(broker)
+        try (var tidings = new Ferry(sql, Ferry.Handlers.FAIL)
+                .in(application(broker))
+                .saga(Ferry.saga())
+                .announceContracts(new RecordContracts())
                 .types(Scales.Weighed.class)
                 .propagate("tenant", "x-tenant")
                 .build()) {
             tidings.start();
             failMessages(tidings);
             runSagas(tidings);
+            failOnTheFerry(tidings);
             awaitRows(2, "tidings.outbox");
             broker.stop();
             Scales.weigh(tidings, "unsent");
+            Ferry.accept(tidings, "accepted-outbox");
+            tidings.inTransaction(tx -> {
+                Ferry.publish(tx, "outbox");
+                tx.schedule(Instant.now().plus(Depot.SOON), new Ferry.Stowed("coded-scheduled", 1));
+            });
             publishWithIds(tidings); // duplicates, which only the keys in the inbox reveal
             tidings.inTransaction(tx -> {
                 tx.publishAll(List.of(new Moved("waiting", 1), new Moved("waiting", 2)));
@@ -165,6 +196,9 @@ final class DumpWriter {
             });
         }
         cancel("unwanted");
+        var service = new Service("depot", sql.dataSource(), "tidings");
+        Settlements.setOutside(List.of(service), "buoy.moved", true, "operator", "the coastguard has no Tidings");
+        awaitRows(1, "tidings.archive_outside");
     }
 
     private void failMessages(Tidings tidings) {
@@ -190,6 +224,21 @@ final class DumpWriter {
         cancel("cancelled");
         awaitRows(6, "tidings.saga where status = upper(key)");
         awaitRows(4, "tidings.saga where name = 'order' and progress::text like '%REPLY%'");
+    }
+
+    private void failOnTheFerry(Tidings tidings) {
+        for (var place : List.of("dead", "retry")) {
+            tidings.inTransaction(tx -> Ferry.publish(tx, place));
+            Ferry.accept(tidings, "accepted-" + place);
+        }
+        tidings.inTransaction(tx -> {
+            for (int step = 1; step <= 2; step++) tx.publish(new Drifted("unrouted", step), Ferry.OF_ACME);
+            tx.publish(new Ferry.Booked("crossing"), Ferry.OF_ACME);
+        });
+        awaitRows(8, "tidings.unhandled where queue = '" + Ferry.HOLD + "'");
+        awaitRows(4, "tidings.unhandled where queue = '" + Ferry.FORWARDER + "'");
+        awaitRows(2, "tidings.outbox_unrouted where type = 'buoy.moved'");
+        awaitRows(1, "tidings.saga_wait where is_open and step = 'boarding'");
     }
 
     /** One for each kind of the inbox's partitions. */

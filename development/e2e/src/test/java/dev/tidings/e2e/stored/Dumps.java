@@ -22,15 +22,21 @@ final class Dumps implements AutoCloseable {
     static final String FORMAT_3 = "afad1c8e";
     static final String FORMAT_4 = "6f414867";
     static final String FORMAT_5 = "18ddc02a";
+    static final String FORMAT_6 = "b5f83c70";
 
     static final String NEWEST = FrozenRelease.newest().commit();
 
     static final List<String> OLDER =
             FrozenRelease.older().stream().map(FrozenRelease::commit).toList();
 
-    /** The older releases whose dumps have all that the writers write today. */
     static final List<String> OLDER_FROM_FORMAT_5 =
             OLDER.stream().dropWhile(release -> !release.equals(FORMAT_5)).toList();
+
+    /** The releases whose dumps have all that the writers write today. */
+    static final List<String> FROM_FORMAT_6 = FrozenRelease.all().stream()
+            .map(FrozenRelease::commit)
+            .dropWhile(release -> !release.equals(FORMAT_6))
+            .toList();
 
     private final EmbeddedDatabase server;
 

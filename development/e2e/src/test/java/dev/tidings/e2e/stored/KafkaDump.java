@@ -1,6 +1,6 @@
 package dev.tidings.e2e.stored;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,8 +25,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,6 +34,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class KafkaDump implements Transport.Server {
 
     private static final JsonMapper JSON = JsonMapper.shared();
+    private static final Serializer<String> TO_BYTES = (topic, text) -> text == null ? null : text.getBytes(ISO_8859_1);
+    private static final Deserializer<String> TO_TEXT =
+            (topic, bytes) -> bytes == null ? null : new String(bytes, ISO_8859_1);
 
     record Contents(List<Topic> topics, List<Stored> records, List<Commit> commits) {}
 
@@ -41,6 +44,7 @@ final class KafkaDump implements Transport.Server {
 
     record Commit(String group, String topic, int partition, long offset, String metadata) {}
 
+    /** The texts have one character for each byte. */
     record Stored(
             String topic,
             int partition,
@@ -52,14 +56,14 @@ final class KafkaDump implements Transport.Server {
 
         static Stored of(ConsumerRecord<String, String> read) {
             var headers = new LinkedHashMap<String, String>();
-            for (var header : read.headers()) headers.put(header.key(), new String(header.value(), UTF_8));
+            for (var header : read.headers()) headers.put(header.key(), new String(header.value(), ISO_8859_1));
             return new Stored(
                     read.topic(), read.partition(), read.offset(), read.timestamp(), read.key(), headers, read.value());
         }
 
         ProducerRecord<String, String> toSend() {
             var record = new ProducerRecord<String, String>(topic, partition, time, key, value);
-            headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
+            headers.forEach((name, text) -> record.headers().add(name, text.getBytes(ISO_8859_1)));
             return record;
         }
     }
@@ -113,7 +117,7 @@ final class KafkaDump implements Transport.Server {
         var partitions = new ArrayList<TopicPartition>();
         for (int i = 0; i < topic.partitions(); i++) partitions.add(new TopicPartition(topic.name(), i));
         var records = new ArrayList<Stored>();
-        try (var consumer = new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = new KafkaConsumer<>(client, TO_TEXT, TO_TEXT)) {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             consumer.endOffsets(partitions).forEach((partition, end) -> {
@@ -134,7 +138,7 @@ final class KafkaDump implements Transport.Server {
             newIds.put(topic.id(), id.toString());
         }
         var contents = JSON.readValue(withNewIds(text), Contents.class);
-        try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+        try (var producer = new KafkaProducer<>(client, TO_BYTES, TO_BYTES)) {
             for (var each : contents.records())
                 assertThat(producer.send(each.toSend()).get().offset()).isEqualTo(each.offset());
         }

@@ -60,8 +60,9 @@ final class QueueWriter {
             Supplier<Tidings.Builder> application = () ->
                     Weighbridge.archiveIn(Yard.on(sql.dataSource(), transport.connect(arguments[2], sql.dataSource())));
             sql.run("create table public.effect (what text not null, at bigserial)");
+            var ferry = new Ferry(sql, Ferry.Handlers.HANG);
             try (var declaring = WEIGHBRIDGE
-                    .beforeTheRename(YARD.handlersIn(application.get()))
+                    .beforeTheRename(YARD.handlersIn(ferry.in(application.get())))
                     .build()) {
                 declaring.start();
                 declaring.inTransaction(tx -> tx.publishAll(List.of(
@@ -72,6 +73,7 @@ final class QueueWriter {
                 awaitCalm(sql, 4, "public.effect");
                 awaitCalm(sql, 2, "tidings.unhandled");
             }
+            boolean isLost = transport.lose(Ferry.HOLD, arguments[2], sql);
             try (var planning = application.get().saga(Yard.saga()).build()) {
                 planning.start();
                 planning.inTransaction(tx -> tx.publishAll(List.of(new Planned("answered"), new Planned("asked"))));
@@ -79,11 +81,11 @@ final class QueueWriter {
                         List.of(new Weighed("hopper", 2), new Weighed("hopper", 3), new Weighed("flatcar", 3))));
                 awaitCalm(sql, 2, "tidings.saga");
             }
-            dieDuringTheMove(WEIGHBRIDGE.afterTheRename(YARD.handlersIn(application.get())), sql);
+            dieDuringTheMove(WEIGHBRIDGE.afterTheRename(YARD.handlersIn(ferry.in(application.get()))), sql, isLost);
         }
 
         /** A lock on the retries holds the move after it has changed the bindings, and before it passes the backlog. */
-        private static void dieDuringTheMove(Tidings.Builder application, Sql sql) throws SQLException {
+        private static void dieDuringTheMove(Tidings.Builder application, Sql sql, boolean isLost) throws SQLException {
             try (var blocker = sql.dataSource().getConnection();
                     var statement = blocker.createStatement();
                     var handling = application.build()) {
@@ -92,6 +94,13 @@ final class QueueWriter {
                 handling.start();
                 await().atMost(Duration.ofMinutes(2)).until(() -> sql.count(HANDING_OVER) > 0);
                 handling.inTransaction(DyingService::publish);
+                Ferry.accept(handling, "accepted-queue");
+                if (isLost)
+                    awaitCalm(
+                            sql,
+                            1,
+                            "tidings.service_topology where kind = 'queue' and name = '" + Ferry.HOLD
+                                    + "' and lost_since is not null");
                 awaitCalm(sql, 9, "public.effect");
                 Runtime.getRuntime().halt(0);
             }
@@ -106,6 +115,7 @@ final class QueueWriter {
                 tx.publish(new Loaded("boxcar", crate), PublishOptions.none().extension("tenant", "acme"));
             tx.publish(new Planned("planned"));
             tx.publishAll(List.of(new Weighed("hopper", 4), new Weighed("flatcar", 4)));
+            Ferry.publish(tx, "queue");
         }
 
         /** The state must last, because the acks follow the commits. */

@@ -1,6 +1,6 @@
 package dev.tidings.e2e.stored;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -32,7 +33,14 @@ final class RabbitDump implements Transport.Server {
 
     record Contents(List<Exchange> exchanges, List<Queue> queues, List<Binding> bindings, List<Waiting> messages) {}
 
-    record Exchange(String name, String type, boolean durable, boolean autoDelete, Map<String, Object> arguments) {}
+    /** @param internal null before format 6 */
+    record Exchange(
+            String name,
+            String type,
+            boolean durable,
+            boolean autoDelete,
+            @Nullable Boolean internal,
+            Map<String, Object> arguments) {}
 
     record Queue(String name, boolean durable, boolean autoDelete, Map<String, Object> arguments) {}
 
@@ -41,6 +49,7 @@ final class RabbitDump implements Transport.Server {
     /**
      * @param queue null before format 5, whose messages all wait where their routes lead
      * @param header the AMQP header frame in Base64, which keeps the type of each value
+     * @param body one character for each byte
      */
     record Waiting(@Nullable String queue, String exchange, String routingKey, String header, String body) {
 
@@ -51,7 +60,7 @@ final class RabbitDump implements Transport.Server {
                     got.getEnvelope().getExchange(),
                     got.getEnvelope().getRoutingKey(),
                     Base64.getEncoder().encodeToString(frame.getPayload()),
-                    new String(got.getBody(), UTF_8));
+                    new String(got.getBody(), ISO_8859_1));
         }
 
         BasicProperties properties() throws IOException {
@@ -81,7 +90,8 @@ final class RabbitDump implements Transport.Server {
     public void save(Path file) throws Exception {
         var definitions = JSON.readTree(node.ctl("export_definitions", "-", "--silent"));
         var contents = new Contents(
-                own(definitions.path("exchanges"), Exchange.class),
+                Stream.concat(own(definitions.path("exchanges"), Exchange.class).stream(), markers())
+                        .toList(),
                 own(definitions.path("queues"), Queue.class),
                 own(definitions.path("bindings"), Binding.class),
                 new ArrayList<>());
@@ -89,6 +99,22 @@ final class RabbitDump implements Transport.Server {
             for (var queue : contents.queues()) contents.messages().addAll(read(connection.createChannel(), queue));
         }
         JSON.writerWithDefaultPrettyPrinter().writeValue(file, contents);
+    }
+
+    /** The export leaves out the internal exchanges by which a service knows its broker. */
+    private Stream<Exchange> markers() {
+        return node.ctl("list_exchanges", "-p", host, "--silent", "name", "internal")
+                .lines()
+                .filter(line -> line.startsWith("tidings.") && line.endsWith("true"))
+                .map(line -> new Exchange(line.substring(0, line.indexOf('\t')), "topic", true, false, true, Map.of()));
+    }
+
+    static void delete(String queue, String address) throws Exception {
+        var factory = new ConnectionFactory();
+        factory.setUri(address);
+        try (var connection = factory.newConnection()) {
+            connection.createChannel().queueDelete(queue);
+        }
     }
 
     /** An ordered queue refuses {@code basic.get}. */
@@ -116,7 +142,13 @@ final class RabbitDump implements Transport.Server {
         try (var connection = factory.newConnection()) {
             var channel = connection.createChannel();
             for (var each : contents.exchanges())
-                channel.exchangeDeclare(each.name(), each.type(), each.durable(), each.autoDelete(), each.arguments());
+                channel.exchangeDeclare(
+                        each.name(),
+                        each.type(),
+                        each.durable(),
+                        each.autoDelete(),
+                        Boolean.TRUE.equals(each.internal()),
+                        each.arguments());
             for (var each : contents.queues())
                 channel.queueDeclare(each.name(), each.durable(), false, each.autoDelete(), each.arguments());
             channel.confirmSelect();
@@ -143,7 +175,7 @@ final class RabbitDump implements Transport.Server {
                 message.exchange(),
                 message.routingKey(),
                 message.properties(),
-                message.body().getBytes(UTF_8));
+                message.body().getBytes(ISO_8859_1));
         channel.waitForConfirmsOrDie();
     }
 }

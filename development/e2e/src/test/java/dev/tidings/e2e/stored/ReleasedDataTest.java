@@ -12,12 +12,14 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Tidings;
 import dev.tidings.contracts.ContractFolder;
+import dev.tidings.contracts.RecordContracts;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.stored.Wallets.Charged;
 import dev.tidings.eventstore.Boundary;
 import dev.tidings.eventstore.Tag;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.flow.UnroutedEvents;
 import dev.tidings.operations.job.Job;
 import dev.tidings.operations.job.JobRunner;
 import dev.tidings.operations.job.Jobs;
@@ -27,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -66,6 +69,8 @@ class ReleasedDataTest {
             "unwanted: reserved released");
 
     private static final String FROM_FORMAT_5 = "dev.tidings.e2e.stored.Dumps#OLDER_FROM_FORMAT_5";
+
+    private static final String FERRY_QUEUES = "('%s', '%s')".formatted(Ferry.HOLD, Ferry.FORWARDER);
 
     @AutoClose
     private static Dumps dumps;
@@ -223,7 +228,38 @@ class ReleasedDataTest {
         }
 
         assertThat(sql.texts("select why || ': ' || count from tidings.operator_audit order by id"))
+                .filteredOn(action -> !action.contains("coastguard")) // from format 6 on
                 .containsExactly("a repair: 1", "repaired: 1", "the scales work again: 2");
+    }
+
+    @ParameterizedTest
+    @FieldSource("dev.tidings.e2e.stored.Dumps#FROM_FORMAT_6")
+    void forwarded_accepted_coded_and_unrouted_messages_take_effect_once_and_in_order(String release) throws Exception {
+        var sql = upgraded(release, Way.MIGRATE);
+        // The dump grows older than the seven days for which unrouted events are kept.
+        sql.run("update tidings.outbox_unrouted set kept_at = now()");
+        var effects = new ArrayList<>(List.of("coded-scheduled: 1", "unrouted: 1/acme 2/acme", "crossing: 1/acme"));
+        for (var kind : List.of("forwarded", "accepted", "coded"))
+            for (var place : List.of("outbox", "retry", "dead")) effects.add(kind + "-" + place + ": 1 2");
+
+        try (var tidings = application()
+                .propagate("tenant", "x-tenant")
+                .subscribe(Ferry.buoys())
+                .announceContracts(new RecordContracts())
+                .build()) {
+            tidings.start();
+            for (var queue : List.of(Ferry.HOLD, Ferry.FORWARDER))
+                for (var dead : tidings.deadLetters().list(UnhandledFilter.ALL.queue(queue), 0, 10))
+                    assertThat(tidings.deadLetters().replay(dead.id())).isTrue();
+            assertThat(new UnroutedEvents(new Service("depot", pool, "tidings")).send("buoy.moved", "operator", ""))
+                    .isEqualTo(2);
+            tidings.inTransaction(tx -> tx.publish(new Ferry.Boarded("crossing")));
+
+            await().untilAsserted(() -> assertThat(sql.texts(EFFECTS)).containsAll(effects));
+            await().until(() -> sql.count("tidings.unhandled where queue in " + FERRY_QUEUES) == 0);
+        }
+
+        assertThat(sql.texts(EFFECTS)).containsAll(effects);
     }
 
     /** Another release may repeat the work of this one after a restore. */
@@ -277,7 +313,10 @@ class ReleasedDataTest {
     }
 
     private Tidings.Builder application() {
-        return new Depot(false).on(pool, broker.connect()).saga(Customs.saga());
+        return new Ferry(new Sql(pool), Ferry.Handlers.WORK)
+                .in(new Depot(false).on(pool, broker.connect()))
+                .saga(Customs.saga())
+                .saga(Ferry.saga());
     }
 
     private static void actAsOperator(Tidings tidings) {
@@ -298,7 +337,9 @@ class ReleasedDataTest {
         return sql.count("tidings.saga where name = 'order' and status in ('RUNNING', 'COMPENSATING', 'STUCK')") == 0
                 && sql.count("tidings.outbox") == 0
                 && broker.queues().stream().allMatch(queue -> broker.waiting(queue) + broker.unsettled(queue) == 0)
-                && sql.count("tidings.unhandled where state <> 'DISCARDED' and queue <> '" + Scales.QUEUE + "'") == 0;
+                && sql.count("tidings.unhandled where state <> 'DISCARDED' and queue <> '" + Scales.QUEUE
+                                + "' and queue not in " + FERRY_QUEUES)
+                        == 0;
     }
 
     private static Charged last(Tidings tidings, String wallet) {

@@ -12,10 +12,12 @@ import dev.tidings.operations.Service;
 import dev.tidings.operations.audit.Audit;
 import dev.tidings.operations.audit.Fate;
 import dev.tidings.operations.audit.Repair;
+import dev.tidings.operations.queue.BrokerLosses;
 import dev.tidings.operations.services.Answers;
 import dev.tidings.postgres.PostgresStore;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -113,17 +115,21 @@ class ReleasedQueuesTest {
 
     private void assertContinuesWithItsArchiveAndItsMove(String release, Transport transport, Path directory)
             throws Exception {
-        var effects = Stream.concat(EACH_ONCE.stream(), WEIGHINGS.stream()).toList();
+        boolean hasFerry = Dumps.FROM_FORMAT_6.contains(release);
+        var effects = new ArrayList<>(EACH_ONCE);
+        effects.addAll(WEIGHINGS);
+        if (hasFerry) effects.addAll(List.of("forwarded-queue: 1 2", "accepted-queue: 1 2", "coded-queue: 1 2"));
 
         try (var server = transport.start(directory)) {
             restore(release, transport, server);
             assertThat(sql.count("tidings.service_binding where is_leaving")).isPositive();
             loseATicketAndRepairItFromTheArchive();
+            if (hasFerry && transport != Transport.KAFKA) clearTheReportOfTheLostQueue();
             publishByTheReleasesBindings(
                     Weighbridge.archiveIn(Yard.on(pool, transport.connect(server.address(), pool))));
-            handleAll(
-                    new Weighbridge(false).afterTheRename(Yard.on(pool, transport.connect(server.address(), pool))),
-                    effects);
+            var application =
+                    new Weighbridge(false).afterTheRename(Yard.on(pool, transport.connect(server.address(), pool)));
+            handleAll(hasFerry ? new Ferry(sql, Ferry.Handlers.WORK).in(application) : application, effects);
         }
 
         assertThat(sql.count("tidings.service_binding where is_leaving")).isZero();
@@ -148,6 +154,12 @@ class ReleasedQueuesTest {
 
         assertThat(Repair.of(services, null, Weighbridge.TICKETS, null).run("operator", "a restore", stored -> {}))
                 .isEqualTo(1);
+    }
+
+    private void clearTheReportOfTheLostQueue() throws SQLException {
+        var losses = new BrokerLosses(new Service("yard", pool, "tidings"));
+        assertThat(losses.list()).extracting(Trouble::code).containsExactly("topology-lost");
+        assertThat(losses.clear(Ferry.HOLD, "operator", "it was empty")).isOne();
     }
 
     private void publishByTheReleasesBindings(Tidings.Builder application) {

@@ -1,10 +1,15 @@
 package dev.tidings.e2e.stored;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.Codec;
 import dev.tidings.Command;
 import dev.tidings.CommandType;
+import dev.tidings.EventClass;
 import dev.tidings.EventType;
+import dev.tidings.ForeignMessage;
+import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.PublishOptions;
 import dev.tidings.ReplyType;
@@ -34,7 +39,7 @@ final class StableWork {
 
     private static final Duration CENTURY = Duration.ofDays(36_500);
 
-    /** The effects of one order. The saga of a refused order has three more. */
+    /** The effects of one order. The saga of a refused order has three more, and an accepted message has one. */
     private static final int EFFECTS = 14;
 
     @EventType("mint.ordered")
@@ -45,6 +50,12 @@ final class StableWork {
 
     @EventType("mint.noted")
     record Noted(@Subject String order, String by) {}
+
+    /** Has a codec. */
+    record Engraved(String order) {}
+
+    @EventType("mint.paid")
+    record Paid(@Subject String order) {}
 
     @CommandType("mint.strike")
     record Strike(@Subject String order, String step) implements Command<Struck> {}
@@ -79,7 +90,10 @@ final class StableWork {
                 tx.publish(new Ordered("timed"), PublishOptions.none().id("01900000-0000-7abc-8000-000000000001"));
                 tx.publish(new Ordered("refused"), PublishOptions.none().id("order-7"));
             });
-            await().until(() -> sql.count("public.effect") >= 2 * EFFECTS + 3);
+            var json = ForeignMessage.of("urn:bank", "order-8", "mint.paid", "{\"order\":\"accepted\"}");
+            var bytes = ForeignMessage.of("urn:bank", "order-9", "mint.engraved", "coded".getBytes(UTF_8));
+            for (var each : List.of(json, bytes)) tidings.accept("from-outside", each.time(Message.UNKNOWN_TIME));
+            await().until(() -> sql.count("public.effect") >= 2 * EFFECTS + 3 + 2);
         }
         return sql.texts("""
             select what collate "C" from public.effect union all select key || ' saga ' || id from tidings.saga order by 1""");
@@ -112,7 +126,19 @@ final class StableWork {
         var witness = Subscription.of("witness").on(Noted.class, (message, tx) -> {
             Depot.write(tx, message.data().order() + " " + message.data().by() + " " + message.id());
         });
+        var fromOutside = Subscription.of("from-outside")
+                .on(
+                        Paid.class,
+                        (message, tx) -> tx.publish(new Noted(message.data().order(), "handler")))
+                .on(
+                        Engraved.class,
+                        (message, tx) -> tx.publish(new Noted(message.data().order(), "handler")));
         return application
+                .event(EventClass.of(Engraved.class, "mint.engraved")
+                        .codec(Codec.of(
+                                (Engraved event) -> event.order().getBytes(UTF_8),
+                                bytes -> new Engraved(new String(bytes, UTF_8)))))
+                .subscribe(fromOutside)
                 .subscribe(handler)
                 .subscribe(Subscription.of("batches").batched(8).on(Ordered.class, noting("batch")))
                 .subscribe(participant())

@@ -49,6 +49,13 @@ enum Transport {
         };
     }
 
+    /** Deletes a queue behind the service's back. Returns false on Kafka, whose records outlive a queue. */
+    boolean lose(String queue, String address, Sql sql) throws Exception {
+        if (this == POSTGRES) sql.run("select tidings_broker.drop_queue('" + queue + "')");
+        if (this == RABBITMQ) RabbitDump.delete(queue, address);
+        return this != KAFKA;
+    }
+
     Path file(String release, String ending) {
         return Dumps.file(release, "queues").resolve(name().toLowerCase(Locale.ROOT) + ending);
     }
