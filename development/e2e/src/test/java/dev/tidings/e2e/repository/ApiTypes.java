@@ -4,7 +4,6 @@ import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -25,23 +24,20 @@ final class ApiTypes {
                 .toList();
     }
 
+    /** Returns the types of a module, ordered by name. */
     static List<Class<?>> of(String module) throws IOException {
-        return in(Checkout.module(module).resolve("target/classes"), ApiTypes.class.getClassLoader());
-    }
-
-    /** Returns the types below a directory of class files, ordered by name. */
-    static List<Class<?>> in(Path classes, ClassLoader loader) throws IOException {
+        var classes = Checkout.module(module).resolve("target/classes");
         try (var files = Files.walk(classes)) {
             return files.map(file -> classes.relativize(file).toString().replace('/', '.'))
                     .filter(name -> name.endsWith(".class"))
-                    .<Class<?>>map(name -> load(name.substring(0, name.lastIndexOf('.')), loader))
+                    .<Class<?>>map(name -> load(name.substring(0, name.lastIndexOf('.'))))
                     .filter(ApiTypes::includes)
                     .sorted(Comparator.comparing(Class::getName))
                     .toList();
         }
     }
 
-    static boolean includes(Class<?> type) {
+    private static boolean includes(Class<?> type) {
         return isVisible(type.getModifiers())
                 && !type.getName().contains(".internal.")
                 && (type.getEnclosingClass() == null || includes(type.getEnclosingClass()));
@@ -51,9 +47,9 @@ final class ApiTypes {
         return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
     }
 
-    private static Class<?> load(String name, ClassLoader loader) {
+    private static Class<?> load(String name) {
         try {
-            return Class.forName(name, false, loader);
+            return Class.forName(name, false, ApiTypes.class.getClassLoader());
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException("Add the module of " + name + " to the dependencies of e2e.", e);
         }

@@ -28,13 +28,19 @@ record Program(Class<?> main, List<String> classPath) {
             var text = Files.readString(source);
             Files.writeString(
                     sources.resolve(source.getFileName()),
-                    release.equals(Release.FIRST) ? Recipe.withOldImports(text) : text);
+                    release.equals(Release.FIRST) ? withImportsOfTheFirstRelease(text) : text);
         }
         var classPath = new ArrayList<>(List.of(directory.toString()));
         classPath.addAll(release.jars());
         Tools.CLASS_PATH.stream().filter(POOL_AND_LOG.asPredicate()).forEach(classPath::add);
         Tools.compile(List.of(sources.resolve(main.getSimpleName() + ".java")), classPath, directory);
         return new Program(main, classPath);
+    }
+
+    private static String withImportsOfTheFirstRelease(String source) {
+        return source.replaceAll("import dev\\.tidings\\.(Backoff|Subscription);", "import tidings.consumer.$1;")
+                .replaceAll("import dev\\.tidings\\.(?!Tidings;)(\\w+);", "import tidings.messaging.$1;")
+                .replaceAll("import dev\\.tidings\\.(?!e2e)", "import tidings.");
     }
 
     Program onCurrentJars() {

@@ -24,18 +24,7 @@ record Release(String name, String commit, List<String> modules) {
     private static final Path BUILDS = Checkout.ROOT.resolve("target/releases");
 
     /** Has other packages and other tables. It shares only the broker with the current code. */
-    static final Release FIRST = new Release(
-            "preview-1",
-            "5072611",
-            List.of(
-                    "core",
-                    "json",
-                    "rabbitmq",
-                    "postgres",
-                    "resilience4j",
-                    "embedded",
-                    "testkit",
-                    "spring-boot-starter"));
+    static final Release FIRST = new Release("preview-1", "5072611", OF_A_SERVICE);
 
     /** Runs on the same tables as the current code. */
     static final Release SECOND = new Release("preview-2", "9e1fd961", OF_A_SERVICE);

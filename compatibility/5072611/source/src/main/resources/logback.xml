@@ -1,5 +1,0 @@
-<configuration>
-  <appender name="tidings" class="ch.qos.logback.core.ConsoleAppender"/>
-  <logger name="«|dev.»tidings" level="info"/>
-  <logger level="debug" name="«|dev.»tidings.saga.Saga"/>
-</configuration>

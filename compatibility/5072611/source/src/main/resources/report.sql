@@ -1,1 +1,0 @@
-select count(*) from tidings.outbox, tidings.saga, tidings.unhandled;
