@@ -52,7 +52,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
@@ -108,7 +108,7 @@
 
     <!-- `./tidings test` selects a tier: see CONTRIBUTING.md. Maven alone runs the first, with RabbitMQ if -Prabbitmq is
          given. -Dtests.excluded=none runs all tests. -->
-    <tests.release>release-versions | release-previous | release-contracts | release-examples | release-nodejs | release-browser | release-prometheus | release-planted | release-tools | release-large</tests.release>
+    <tests.release>release-versions | release-contracts | release-examples | release-nodejs | release-browser | release-prometheus | release-planted | release-tools | release-large</tests.release>
     <tests.excluded>rabbitmq | faults | ${tests.release}</tests.excluded>
     <!-- No test lives long enough for the second compiler to pay, nor has a heap for several collectors. Verifying the
          classes would take a tenth of a test's start. -->
@@ -357,11 +357,12 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
+                  <message>Tidings needs Maven 3.10 or newer: https://maven.apache.org/download.cgi</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[21,)</version>
-                  <message>Run Maven on JDK 21 or newer: set JAVA_HOME. The launcher ./tidings finds such a JDK by itself.</message>
+                  <version>[25,)</version>
+                  <message>Run Maven on JDK 25 or newer: set JAVA_HOME. The launcher ./tidings finds such a JDK by itself.</message>
                 </requireJavaVersion>
                 <requirePluginVersions>
                   <message>Pin every plugin: the defaults of old Maven versions are too old.</message>

@@ -3,7 +3,6 @@
 
 # A test of a group has the tag release-GROUP. The property tests.release in pom.xml names the same tags.
 readonly RELEASE_GROUPS='    versions     other versions of Spring Boot, PostgreSQL, Kafka and the AMQP client; older releases of Tidings
-    previous     the tests of the last release for the public API, the starter and the tool, on the current jars
     contracts    variants of the contracts: through PgBouncer, with few rights, on the embedded broker
     examples     the projects in examples/, the programs of the manual, and the slow tests of the shop
     nodejs       the example beside Node.js

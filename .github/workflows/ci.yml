@@ -40,7 +40,7 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
-          # The rehearsal of an upgrade builds earlier releases, and the group "previous" runs the tests of the last one.
+          # The rehearsal of an upgrade builds earlier releases.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
