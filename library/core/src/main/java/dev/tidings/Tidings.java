@@ -13,7 +13,7 @@ import dev.tidings.internal.assembly.Lifecycle;
 import dev.tidings.internal.bridge.Received;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
-import dev.tidings.internal.ports.ArchiveSettings;
+import dev.tidings.internal.store.ArchiveSettings;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.text.Placeholders;
 import dev.tidings.internal.transaction.JoinedConnection;

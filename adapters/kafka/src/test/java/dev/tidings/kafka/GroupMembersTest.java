@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.internal.ports.QueueReaders;
-import dev.tidings.internal.ports.ReaderTag;
+import dev.tidings.internal.broker.QueueReaders;
+import dev.tidings.internal.broker.ReaderTag;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.testkit.contract.broker.BrokerSteps;

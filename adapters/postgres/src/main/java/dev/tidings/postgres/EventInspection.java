@@ -1,13 +1,13 @@
 package dev.tidings.postgres;
 
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.postgres.internal.eventstore.EventPages;
 import dev.tidings.postgres.internal.eventstore.PostgresEventLog;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sequences;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.EventLog.EventRecord;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.internal.store.EventLog.Append;
+import dev.tidings.internal.store.EventLog.EventContent;
+import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.postgres.fixtures.SharedSchema;
-import dev.tidings.spi.store.EventLog.Append;
-import dev.tidings.spi.store.EventLog.EventContent;
-import dev.tidings.spi.store.EventLog.EventRecord;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -2,13 +2,13 @@ package dev.tidings.postgres;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.internal.store.EventLog.Append;
+import dev.tidings.internal.store.EventLog.EventContent;
+import dev.tidings.internal.store.EventLog.TagQuery;
+import dev.tidings.internal.store.ProjectionLog.Registration;
 import dev.tidings.postgres.fixtures.GrownTables;
 import dev.tidings.postgres.fixtures.PageCount;
 import dev.tidings.spi.Transactions;
-import dev.tidings.spi.store.EventLog.Append;
-import dev.tidings.spi.store.EventLog.EventContent;
-import dev.tidings.spi.store.EventLog.TagQuery;
-import dev.tidings.spi.store.ProjectionLog.Registration;
 import dev.tidings.spi.store.Store;
 import java.sql.SQLException;
 import java.time.Instant;

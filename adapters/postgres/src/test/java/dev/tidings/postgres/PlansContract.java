@@ -3,14 +3,14 @@ package dev.tidings.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.internal.store.Attention;
+import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.postgres.fixtures.GrownTables;
 import dev.tidings.postgres.fixtures.PageCount;
 import dev.tidings.postgres.fixtures.Statements;
 import dev.tidings.postgres.fixtures.WaitStatements;
 import dev.tidings.postgres.internal.schema.MigrationScripts;
-import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.Backlog;
-import dev.tidings.spi.store.OutboxRecord;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

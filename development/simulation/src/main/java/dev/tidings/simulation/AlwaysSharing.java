@@ -1,7 +1,7 @@
 package dev.tidings.simulation;
 
-import dev.tidings.spi.store.Lanes;
-import dev.tidings.spi.store.OutboxParts;
+import dev.tidings.internal.store.Lanes;
+import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.ForwardingStore;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package dev.tidings.simulation;
 
-import dev.tidings.spi.store.EventLog.EventRecord;
+import dev.tidings.internal.store.EventLog.EventRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

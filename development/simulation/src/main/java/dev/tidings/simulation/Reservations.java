@@ -1,8 +1,8 @@
 package dev.tidings.simulation;
 
-import dev.tidings.internal.ports.ReservingOutbox;
-import dev.tidings.spi.store.Outbox;
-import dev.tidings.spi.store.OutboxParts;
+import dev.tidings.internal.store.Outbox;
+import dev.tidings.internal.store.OutboxParts;
+import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.ForwardingStore;
 import dev.tidings.testkit.internal.simulation.Reservable;

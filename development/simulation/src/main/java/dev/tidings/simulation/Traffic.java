@@ -2,12 +2,12 @@ package dev.tidings.simulation;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.ports.Reservation;
-import dev.tidings.internal.ports.ReservingOutbox;
+import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.Reservation;
+import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.spi.OutgoingMessage;
-import dev.tidings.spi.store.InboxKey;
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.PendingMessage;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.contract.store.StoreFixture;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;

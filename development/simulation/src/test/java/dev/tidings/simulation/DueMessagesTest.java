@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.RelaySettings;
 import dev.tidings.internal.outbox.Relay;
-import dev.tidings.spi.store.OutboxParts;
-import dev.tidings.spi.store.PendingMessage;
-import dev.tidings.spi.store.Schedule;
+import dev.tidings.internal.store.OutboxParts;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.Schedule;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.Simulation;
 import dev.tidings.testkit.memory.InMemoryBroker;

@@ -1,14 +1,14 @@
 package dev.tidings.simulation;
 
 import dev.tidings.CircuitBreaker;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.Lanes;
+import dev.tidings.internal.store.OutboxRecords;
+import dev.tidings.internal.store.Returns;
+import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.PublishOutcome;
-import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.Lanes;
-import dev.tidings.spi.store.OutboxRecords;
-import dev.tidings.spi.store.Returns;
-import dev.tidings.spi.store.UnhandledMessages;
 import dev.tidings.testkit.ForwardingDelivery;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import java.time.Duration;

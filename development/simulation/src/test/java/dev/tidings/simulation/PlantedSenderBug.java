@@ -1,8 +1,8 @@
 package dev.tidings.simulation;
 
-import dev.tidings.internal.ports.Reservation;
-import dev.tidings.internal.ports.ReservingOutbox;
-import dev.tidings.spi.store.OutboxRecords;
+import dev.tidings.internal.store.OutboxRecords;
+import dev.tidings.internal.store.Reservation;
+import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import java.sql.Connection;
 import java.util.Collection;

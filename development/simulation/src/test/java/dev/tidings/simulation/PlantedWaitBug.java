@@ -1,6 +1,6 @@
 package dev.tidings.simulation;
 
-import dev.tidings.spi.store.SagaWaits;
+import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import java.time.Duration;
 import java.util.List;

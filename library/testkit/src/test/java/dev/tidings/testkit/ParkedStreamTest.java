@@ -11,7 +11,7 @@ import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.ProjectionStatus;
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.EventLog;
+import dev.tidings.internal.store.EventLog;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.internal.simulation.ReferenceFormat;
 import dev.tidings.testkit.memory.InMemoryBroker;

@@ -2,9 +2,9 @@ package dev.tidings.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.internal.store.MessageHistory.Entry;
+import dev.tidings.internal.store.MessageHistory.Event;
 import dev.tidings.postgres.StoreInspection;
-import dev.tidings.spi.store.MessageHistory.Entry;
-import dev.tidings.spi.store.MessageHistory.Event;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.tidings.kafka.internal;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.ports.BrokerNotes;
-import dev.tidings.internal.ports.QueueAdmin;
+import dev.tidings.internal.broker.BrokerNotes;
+import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.Topology;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.tidings.benchmarks.contender;
 
-import dev.tidings.spi.store.Outbox;
-import dev.tidings.spi.store.OutboxParts;
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.OutboxRecords;
+import dev.tidings.internal.store.Outbox;
+import dev.tidings.internal.store.OutboxParts;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.ForwardingStore;
 import java.lang.reflect.InvocationTargetException;

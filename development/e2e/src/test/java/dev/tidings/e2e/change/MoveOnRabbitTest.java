@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.UnavailableException;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
-import dev.tidings.internal.ports.QueueAdmin;
+import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.rabbit.RabbitNode;

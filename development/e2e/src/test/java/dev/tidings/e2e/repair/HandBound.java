@@ -1,6 +1,6 @@
 package dev.tidings.e2e.repair;
 
-import dev.tidings.internal.ports.Routing;
+import dev.tidings.internal.broker.Routing;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.ForwardingBroker;

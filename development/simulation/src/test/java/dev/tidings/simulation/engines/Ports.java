@@ -2,10 +2,10 @@ package dev.tidings.simulation.engines;
 
 import dev.tidings.Pauses;
 import dev.tidings.UnavailableException;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.EventLog.EventRecord;
+import dev.tidings.internal.store.OutboxSignal;
 import dev.tidings.simulation.PortStub;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.EventLog.EventRecord;
-import dev.tidings.spi.store.OutboxSignal;
 import dev.tidings.testkit.internal.simulation.PortCalls;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.Wiring;

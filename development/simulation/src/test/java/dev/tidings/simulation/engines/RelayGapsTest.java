@@ -5,11 +5,11 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.internal.store.Lane;
 import dev.tidings.simulation.engines.RelayStage.Sent;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.Instance;
 import dev.tidings.spi.PublishOutcome;
-import dev.tidings.spi.store.Lane;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

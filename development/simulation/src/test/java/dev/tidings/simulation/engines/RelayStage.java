@@ -7,7 +7,7 @@ import dev.tidings.EventType;
 import dev.tidings.MessageProperties;
 import dev.tidings.RelaySettings;
 import dev.tidings.Subscription;
-import dev.tidings.internal.ports.LocalDelivery;
+import dev.tidings.internal.broker.LocalDelivery;
 import dev.tidings.simulation.AlwaysSharing;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.Instance;

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.RelaySettings;
+import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.simulation.engines.RelayStage.Repaired;
 import dev.tidings.simulation.engines.RelayStage.Sent;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
-import dev.tidings.spi.store.PendingMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -5,11 +5,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Subscription;
+import dev.tidings.internal.store.SagaStore;
 import dev.tidings.saga.Saga;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.IsOpen;
 import dev.tidings.simulation.engines.Stage.Open;
-import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.ForwardingStore;
 import java.lang.reflect.InvocationHandler;

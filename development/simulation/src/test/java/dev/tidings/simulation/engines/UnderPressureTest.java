@@ -6,8 +6,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Tidings;
-import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.internal.publish.Copy;
+import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.simulation.PortStub;
 import dev.tidings.simulation.Reservations;
 import dev.tidings.simulation.engines.RelayStage.Sent;

@@ -1,14 +1,14 @@
 package dev.tidings.torture.bug;
 
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.Lanes;
-import dev.tidings.spi.store.Outbox;
-import dev.tidings.spi.store.OutboxParts;
-import dev.tidings.spi.store.OutboxRecords;
-import dev.tidings.spi.store.Returns;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.Lanes;
+import dev.tidings.internal.store.Outbox;
+import dev.tidings.internal.store.OutboxParts;
+import dev.tidings.internal.store.OutboxRecords;
+import dev.tidings.internal.store.Returns;
+import dev.tidings.internal.store.Unhandled;
+import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.store.Store;
-import dev.tidings.spi.store.Unhandled;
-import dev.tidings.spi.store.UnhandledMessages;
 import dev.tidings.testkit.ForwardingStore;
 import java.util.function.UnaryOperator;
 

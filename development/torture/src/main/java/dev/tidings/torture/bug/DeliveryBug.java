@@ -3,10 +3,10 @@ package dev.tidings.torture.bug;
 import static dev.tidings.torture.bug.MethodReplacement.method;
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.UnhandledMessage;
+import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
-import dev.tidings.spi.store.UnhandledMessage;
-import dev.tidings.spi.store.UnhandledMessages;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

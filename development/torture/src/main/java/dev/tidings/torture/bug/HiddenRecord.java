@@ -2,7 +2,7 @@ package dev.tidings.torture.bug;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.spi.store.ServiceRecords;
+import dev.tidings.internal.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.ForwardingStore;
 

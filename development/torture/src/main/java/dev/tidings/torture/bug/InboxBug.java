@@ -4,10 +4,10 @@ import static dev.tidings.torture.bug.MethodReplacement.method;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.UnavailableException;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
 import dev.tidings.spi.Transactions;
-import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
 import java.net.URI;
 import java.sql.Connection;
 import java.time.Instant;

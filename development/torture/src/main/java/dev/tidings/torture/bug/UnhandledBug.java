@@ -3,12 +3,12 @@ package dev.tidings.torture.bug;
 import static dev.tidings.torture.bug.MethodReplacement.method;
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.spi.store.Claimed;
-import dev.tidings.spi.store.DeduplicationResult;
+import dev.tidings.internal.store.Claimed;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.Returns;
+import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.store.Failure;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.Returns;
-import dev.tidings.spi.store.UnhandledMessages;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;

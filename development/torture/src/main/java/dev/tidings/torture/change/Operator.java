@@ -3,7 +3,7 @@ package dev.tidings.torture.change;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.deadletter.UnhandledFilter;
-import dev.tidings.internal.ports.QueueAdmin;
+import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.QueueSession;
 import dev.tidings.operations.access.UnreachableException;

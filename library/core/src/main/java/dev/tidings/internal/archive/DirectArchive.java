@@ -1,11 +1,11 @@
 package dev.tidings.internal.archive;
 
 import dev.tidings.internal.background.Chore;
-import dev.tidings.internal.ports.ArchiveRecords;
-import dev.tidings.internal.ports.ArchiveRecords.Direct;
 import dev.tidings.internal.publish.DirectSends;
+import dev.tidings.internal.store.ArchiveRecords;
+import dev.tidings.internal.store.ArchiveRecords.Direct;
+import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.PendingMessage;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;

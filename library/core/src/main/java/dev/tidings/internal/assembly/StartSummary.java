@@ -4,8 +4,8 @@ import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.toCollection;
 
 import dev.tidings.internal.description.ServiceDescription;
-import dev.tidings.spi.store.ServiceRecords.Binding;
-import dev.tidings.spi.store.ServiceRecords.Queue;
+import dev.tidings.internal.store.ServiceRecords.Binding;
+import dev.tidings.internal.store.ServiceRecords.Queue;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.tidings.internal.background;
 
+import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.SagaStore;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.DueWork;
-import dev.tidings.spi.store.SagaStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,7 @@ import dev.tidings.Subscription;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
 import dev.tidings.internal.background.Housekeeper;
-import dev.tidings.internal.ports.BrokerNotes;
+import dev.tidings.internal.broker.BrokerNotes;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Environment;
 import java.time.Duration;

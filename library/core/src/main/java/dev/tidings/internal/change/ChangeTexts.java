@@ -1,7 +1,7 @@
 package dev.tidings.internal.change;
 
-import dev.tidings.internal.ports.Route;
-import dev.tidings.internal.ports.ServicePast;
+import dev.tidings.internal.store.Route;
+import dev.tidings.internal.store.ServicePast;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -2,8 +2,8 @@ package dev.tidings.internal.change;
 
 import dev.tidings.Subscription;
 import dev.tidings.Trouble;
-import dev.tidings.internal.ports.Route;
-import dev.tidings.internal.ports.ServicePast.Recorded;
+import dev.tidings.internal.store.Route;
+import dev.tidings.internal.store.ServicePast.Recorded;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.trouble.TroubleKind;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package dev.tidings.internal.change;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Subscription;
-import dev.tidings.internal.ports.Route;
+import dev.tidings.internal.store.Route;
+import dev.tidings.internal.store.ServiceRecords;
 import dev.tidings.internal.subscription.QueueIdentity;
 import dev.tidings.internal.subscription.QueueSubscription;
-import dev.tidings.spi.store.ServiceRecords;
 import java.net.URI;
 import java.util.LinkedHashSet;
 import java.util.List;

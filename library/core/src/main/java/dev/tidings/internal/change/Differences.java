@@ -2,11 +2,11 @@ package dev.tidings.internal.change;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.tidings.internal.ports.ChangeRecords;
-import dev.tidings.internal.ports.Links;
-import dev.tidings.internal.ports.Route;
-import dev.tidings.internal.ports.ServicePast;
-import dev.tidings.internal.ports.ServicePast.Recorded;
+import dev.tidings.internal.store.ChangeRecords;
+import dev.tidings.internal.store.Links;
+import dev.tidings.internal.store.Route;
+import dev.tidings.internal.store.ServicePast;
+import dev.tidings.internal.store.ServicePast.Recorded;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.tidings.internal.change;
 
-import dev.tidings.internal.ports.Route;
-import dev.tidings.internal.ports.ServicePast.Recorded;
+import dev.tidings.internal.store.Route;
+import dev.tidings.internal.store.ServicePast.Recorded;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;

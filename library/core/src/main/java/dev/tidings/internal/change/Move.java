@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.Inlet;
-import dev.tidings.internal.ports.ChangeRecords;
-import dev.tidings.internal.ports.Route;
-import dev.tidings.internal.ports.ServicePast;
-import dev.tidings.internal.ports.ServicePast.Recorded;
+import dev.tidings.internal.store.ChangeRecords;
+import dev.tidings.internal.store.Route;
+import dev.tidings.internal.store.ServicePast;
+import dev.tidings.internal.store.ServicePast.Recorded;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.util.HashMap;

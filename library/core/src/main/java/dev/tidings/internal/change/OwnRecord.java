@@ -1,7 +1,7 @@
 package dev.tidings.internal.change;
 
-import dev.tidings.internal.ports.ChangeRecords;
-import dev.tidings.internal.ports.ServicePast;
+import dev.tidings.internal.store.ChangeRecords;
+import dev.tidings.internal.store.ServicePast;
 import java.util.Set;
 
 /** One instance's access to the record, with the queues that it holds back. Used by one thread at a time. */

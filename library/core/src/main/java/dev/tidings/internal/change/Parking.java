@@ -5,11 +5,11 @@ import dev.tidings.internal.consumer.intake.HeldDeliveries;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.WayBack;
 import dev.tidings.internal.handler.OtherVersionException;
+import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.store.Failure;
-import dev.tidings.spi.store.UnhandledMessages;
 import java.time.Duration;
 import java.util.function.Consumer;
 

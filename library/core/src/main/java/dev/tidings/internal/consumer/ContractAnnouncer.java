@@ -2,13 +2,13 @@ package dev.tidings.internal.consumer;
 
 import dev.tidings.Subscription;
 import dev.tidings.internal.background.Chore;
+import dev.tidings.internal.store.Announcements;
+import dev.tidings.internal.store.Announcements.Announcement;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
-import dev.tidings.spi.store.Announcements;
-import dev.tidings.spi.store.Announcements.Announcement;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -10,7 +10,7 @@ import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.personal.CorrectedBody;
 import dev.tidings.internal.personal.KeyedFormat;
-import dev.tidings.spi.store.DeadLetterRecords;
+import dev.tidings.internal.store.DeadLetterRecords;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -4,14 +4,14 @@ import static java.util.Comparator.comparing;
 
 import dev.tidings.Subscription;
 import dev.tidings.internal.saga.SagaOutline;
+import dev.tidings.internal.store.ServiceRecords.Binding;
+import dev.tidings.internal.store.ServiceRecords.Publication;
+import dev.tidings.internal.store.ServiceRecords.Queue;
+import dev.tidings.internal.store.ServiceRecords.SagaStep;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
-import dev.tidings.spi.store.ServiceRecords.Binding;
-import dev.tidings.spi.store.ServiceRecords.Publication;
-import dev.tidings.spi.store.ServiceRecords.Queue;
-import dev.tidings.spi.store.ServiceRecords.SagaStep;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.tidings.internal.description;
 
-import dev.tidings.spi.store.TrendRecords;
+import dev.tidings.internal.store.TrendRecords;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.InvalidPathException;

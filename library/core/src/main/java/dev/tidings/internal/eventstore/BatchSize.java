@@ -1,7 +1,7 @@
 package dev.tidings.internal.eventstore;
 
-import dev.tidings.spi.store.EventLog.EventRecord;
-import dev.tidings.spi.store.EventLog.Page;
+import dev.tidings.internal.store.EventLog.EventRecord;
+import dev.tidings.internal.store.EventLog.Page;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

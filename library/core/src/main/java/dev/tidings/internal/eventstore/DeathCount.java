@@ -1,7 +1,7 @@
 package dev.tidings.internal.eventstore;
 
-import dev.tidings.spi.store.ProjectionLog;
-import dev.tidings.spi.store.ProjectionLog.Lease;
+import dev.tidings.internal.store.ProjectionLog;
+import dev.tidings.internal.store.ProjectionLog.Lease;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,12 +9,12 @@ import dev.tidings.eventstore.StreamConflictException;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.eventstore.Tag;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.EventLog.EventRecord;
+import dev.tidings.internal.store.EventLog.TagQuery;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.EventLog.EventRecord;
-import dev.tidings.spi.store.EventLog.TagQuery;
 import java.util.List;
 import java.util.stream.Collectors;
 

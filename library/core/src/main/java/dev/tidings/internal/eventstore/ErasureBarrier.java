@@ -1,11 +1,11 @@
 package dev.tidings.internal.eventstore;
 
 import dev.tidings.eventstore.PersonErased;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.EventLog.Page;
+import dev.tidings.internal.store.ProjectionLog;
+import dev.tidings.internal.store.ProjectionLog.Shard;
 import dev.tidings.spi.MessageTypes;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.EventLog.Page;
-import dev.tidings.spi.store.ProjectionLog;
-import dev.tidings.spi.store.ProjectionLog.Shard;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

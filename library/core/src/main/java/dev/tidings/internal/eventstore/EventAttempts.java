@@ -2,10 +2,10 @@ package dev.tidings.internal.eventstore;
 
 import dev.tidings.Backoff;
 import dev.tidings.eventstore.Projection;
+import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.internal.text.NewCauses;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.EventLog.EventRecord;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

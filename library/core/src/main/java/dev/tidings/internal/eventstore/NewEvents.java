@@ -2,11 +2,11 @@ package dev.tidings.internal.eventstore;
 
 import dev.tidings.Backoff;
 import dev.tidings.eventstore.Projection;
+import dev.tidings.internal.store.EventLog.EventRecord;
+import dev.tidings.internal.store.EventLog.Page;
+import dev.tidings.internal.store.ProjectionLog.Lease;
 import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.EventLog.EventRecord;
-import dev.tidings.spi.store.EventLog.Page;
-import dev.tidings.spi.store.ProjectionLog.Lease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.internal.store.EventLog.EventRecord;
+import dev.tidings.internal.store.ProjectionLog;
+import dev.tidings.internal.store.ProjectionLog.Parked;
+import dev.tidings.internal.store.ProjectionLog.Shard;
 import dev.tidings.internal.text.HiddenTexts;
-import dev.tidings.spi.store.EventLog.EventRecord;
-import dev.tidings.spi.store.ProjectionLog;
-import dev.tidings.spi.store.ProjectionLog.Parked;
-import dev.tidings.spi.store.ProjectionLog.Shard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -2,14 +2,14 @@ package dev.tidings.internal.eventstore;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.ProjectionLog;
+import dev.tidings.internal.store.ProjectionLog.Lease;
+import dev.tidings.internal.store.ProjectionLog.Owner;
+import dev.tidings.internal.store.ProjectionLog.Permit;
+import dev.tidings.internal.store.ProjectionLog.Registration;
+import dev.tidings.internal.store.ProjectionLog.Shard;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.ProjectionLog;
-import dev.tidings.spi.store.ProjectionLog.Lease;
-import dev.tidings.spi.store.ProjectionLog.Owner;
-import dev.tidings.spi.store.ProjectionLog.Permit;
-import dev.tidings.spi.store.ProjectionLog.Registration;
-import dev.tidings.spi.store.ProjectionLog.Shard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -5,8 +5,8 @@ import dev.tidings.MessageHandler;
 import dev.tidings.Transaction;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.publish.StableIds;
+import dev.tidings.internal.store.Answers;
 import dev.tidings.internal.transaction.OwnedTransaction;
-import dev.tidings.spi.store.Answers;
 
 /**
  * Runs the intent of a command in a transaction of its own, before the handler has an effect elsewhere. Thread-safe.

@@ -2,8 +2,8 @@ package dev.tidings.internal.inbox;
 
 import dev.tidings.Message;
 import dev.tidings.internal.background.Chore;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.tidings.internal.inbox;
 
 import dev.tidings.Message;
-import dev.tidings.internal.ports.MarkingInbox;
 import dev.tidings.internal.ports.Port;
-import dev.tidings.internal.ports.Split;
-import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.Inbox.Sought;
-import dev.tidings.spi.store.InboxKey;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.Inbox.Sought;
+import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.store.MarkingInbox;
+import dev.tidings.internal.store.Split;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.tidings.internal.inbox;
 
-import dev.tidings.spi.store.InboxKey;
+import dev.tidings.internal.store.InboxKey;
 import java.net.URI;
 
 /** The part of an {@link InboxKey} that is equal for all copies of a message. */

@@ -1,6 +1,6 @@
 package dev.tidings.internal.monitoring;
 
-import dev.tidings.spi.store.TrendRecords.QueueCount;
+import dev.tidings.internal.store.TrendRecords.QueueCount;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

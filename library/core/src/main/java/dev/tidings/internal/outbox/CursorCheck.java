@@ -1,7 +1,7 @@
 package dev.tidings.internal.outbox;
 
+import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.OutboxRecords;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;

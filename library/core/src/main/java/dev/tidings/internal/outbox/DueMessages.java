@@ -3,9 +3,9 @@ package dev.tidings.internal.outbox;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.background.IdlePoll;
+import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.Schedule;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.DueWork;
-import dev.tidings.spi.store.Schedule;
 import java.sql.SQLException;
 import java.time.Duration;
 

@@ -1,9 +1,9 @@
 package dev.tidings.internal.outbox;
 
 import dev.tidings.RelaySettings;
+import dev.tidings.internal.store.OutboxRecords;
+import dev.tidings.internal.store.OutboxRecords.Floor;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.OutboxRecords;
-import dev.tidings.spi.store.OutboxRecords.Floor;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;

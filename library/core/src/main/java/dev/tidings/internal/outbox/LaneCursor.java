@@ -1,7 +1,7 @@
 package dev.tidings.internal.outbox;
 
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.OutboxRecords;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.OutboxRecords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

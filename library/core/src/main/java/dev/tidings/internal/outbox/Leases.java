@@ -1,10 +1,10 @@
 package dev.tidings.internal.outbox;
 
 import dev.tidings.RelaySettings;
+import dev.tidings.internal.store.Lane;
+import dev.tidings.internal.store.Lanes;
+import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.Lane;
-import dev.tidings.spi.store.Lanes;
-import dev.tidings.spi.store.OutboxRecords;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

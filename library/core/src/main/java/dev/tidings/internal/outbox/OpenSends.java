@@ -1,13 +1,13 @@
 package dev.tidings.internal.outbox;
 
 import dev.tidings.RelaySettings;
-import dev.tidings.internal.ports.Reservation;
-import dev.tidings.internal.ports.Reservation.Purpose;
-import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.internal.publish.PublishStrategy.Commit;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.Reservation;
+import dev.tidings.internal.store.Reservation.Purpose;
+import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.PendingMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

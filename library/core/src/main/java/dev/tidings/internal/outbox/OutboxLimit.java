@@ -2,7 +2,7 @@ package dev.tidings.internal.outbox;
 
 import dev.tidings.OutboxFullException;
 import dev.tidings.internal.background.Chore;
-import dev.tidings.spi.store.OutboxView;
+import dev.tidings.internal.store.OutboxView;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

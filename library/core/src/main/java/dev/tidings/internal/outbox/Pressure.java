@@ -2,7 +2,7 @@ package dev.tidings.internal.outbox;
 
 import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.internal.publish.ReplyAddress;
-import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.internal.store.PendingMessage;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

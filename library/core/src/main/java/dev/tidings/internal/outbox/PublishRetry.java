@@ -1,9 +1,9 @@
 package dev.tidings.internal.outbox;
 
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.PublishOutcome;
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.PendingMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

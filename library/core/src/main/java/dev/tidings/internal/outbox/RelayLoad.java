@@ -1,8 +1,8 @@
 package dev.tidings.internal.outbox;
 
 import dev.tidings.RelaySettings;
-import dev.tidings.spi.store.Lane;
-import dev.tidings.spi.store.OutboxRecord;
+import dev.tidings.internal.store.Lane;
+import dev.tidings.internal.store.OutboxRecord;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

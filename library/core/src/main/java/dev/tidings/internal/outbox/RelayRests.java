@@ -1,6 +1,6 @@
 package dev.tidings.internal.outbox;
 
-import dev.tidings.spi.store.OutboxRecords;
+import dev.tidings.internal.store.OutboxRecords;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 

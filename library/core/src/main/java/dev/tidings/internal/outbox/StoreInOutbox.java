@@ -4,12 +4,12 @@ import static dev.tidings.internal.transaction.LastWrites.failure;
 
 import dev.tidings.AlreadyScheduledException;
 import dev.tidings.internal.publish.PublishStrategy;
+import dev.tidings.internal.store.Outbox;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.Schedule;
 import dev.tidings.internal.transaction.JoinedConnection;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.spi.store.Outbox;
-import dev.tidings.spi.store.PendingMessage;
-import dev.tidings.spi.store.Schedule;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

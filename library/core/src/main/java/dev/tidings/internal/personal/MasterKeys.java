@@ -1,7 +1,7 @@
 package dev.tidings.internal.personal;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.spi.store.PersonalKeys.StoredKey;
+import dev.tidings.internal.store.PersonalKeys.StoredKey;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;

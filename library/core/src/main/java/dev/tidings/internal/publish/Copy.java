@@ -1,8 +1,8 @@
 package dev.tidings.internal.publish;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.OutgoingMessage;
-import dev.tidings.spi.store.PendingMessage;
 import java.util.HashMap;
 
 /** What the publisher knows of other copies of a message. It is a hint: the inbox's unique key still decides (ADR 43). */

@@ -1,6 +1,6 @@
 package dev.tidings.internal.publish;
 
-import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.internal.store.PendingMessage;
 
 /** Takes the messages that bypass the outbox, for the archive. It must not block. Thread-safe. */
 @FunctionalInterface

@@ -1,10 +1,10 @@
 package dev.tidings.internal.publish;
 
+import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
-import dev.tidings.spi.store.PendingMessage;
 import java.util.HashMap;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.tidings.internal.publish;
 
 import dev.tidings.AlreadyScheduledException;
 import dev.tidings.UnavailableException;
-import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.internal.store.PendingMessage;
 import java.net.URI;
 import java.sql.Connection;
 import java.time.Instant;

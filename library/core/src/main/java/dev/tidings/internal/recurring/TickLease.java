@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Recurring;
 import dev.tidings.StoreException;
+import dev.tidings.internal.store.Recurrences;
+import dev.tidings.internal.store.Recurrences.Position;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.Recurrences;
-import dev.tidings.spi.store.Recurrences.Position;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.sql.Connection;

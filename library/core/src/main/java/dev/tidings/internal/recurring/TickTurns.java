@@ -2,11 +2,11 @@ package dev.tidings.internal.recurring;
 
 import dev.tidings.Message;
 import dev.tidings.Recurring;
+import dev.tidings.internal.store.Recurrences;
 import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.Recurrences;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;

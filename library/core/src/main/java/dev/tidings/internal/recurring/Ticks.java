@@ -3,7 +3,7 @@ package dev.tidings.internal.recurring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.Recurring;
-import dev.tidings.spi.store.Recurrences.Position;
+import dev.tidings.internal.store.Recurrences.Position;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.tidings.internal.route;
 
-import dev.tidings.internal.ports.RouteRecords;
-import dev.tidings.internal.ports.RouteRecords.Address;
-import dev.tidings.internal.ports.RouteRecords.News;
+import dev.tidings.internal.store.RouteRecords;
+import dev.tidings.internal.store.RouteRecords.Address;
+import dev.tidings.internal.store.RouteRecords.News;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

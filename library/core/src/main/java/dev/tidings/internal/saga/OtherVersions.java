@@ -1,10 +1,10 @@
 package dev.tidings.internal.saga;
 
 import dev.tidings.internal.ports.Port;
-import dev.tidings.internal.ports.VersionedWaits.Version;
+import dev.tidings.internal.store.SagaWaits;
+import dev.tidings.internal.store.VersionedWaits.Version;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.spi.store.SagaWaits;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -2,10 +2,10 @@ package dev.tidings.internal.saga;
 
 import dev.tidings.internal.saga.Node.CommandStep;
 import dev.tidings.internal.saga.StepState.Active;
+import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.SagaStore.Timers;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.saga.SagaStatus;
-import dev.tidings.spi.store.SagaStore;
-import dev.tidings.spi.store.SagaStore.Timers;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -6,7 +6,7 @@ import dev.tidings.internal.consumer.intake.Deduplication;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.publish.ReturnAddress;
-import dev.tidings.spi.store.InboxKey;
+import dev.tidings.internal.store.InboxKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

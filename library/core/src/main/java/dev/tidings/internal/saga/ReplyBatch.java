@@ -5,7 +5,7 @@ import dev.tidings.MessageHandler;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.publish.ReturnAddress;
-import dev.tidings.spi.store.SagaStore;
+import dev.tidings.internal.store.SagaStore;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;

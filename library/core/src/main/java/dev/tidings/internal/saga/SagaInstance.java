@@ -1,7 +1,7 @@
 package dev.tidings.internal.saga;
 
+import dev.tidings.internal.store.KeptProgress;
 import dev.tidings.saga.SagaStatus;
-import dev.tidings.spi.store.KeptProgress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

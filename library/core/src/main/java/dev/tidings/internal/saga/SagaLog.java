@@ -1,9 +1,9 @@
 package dev.tidings.internal.saga;
 
+import dev.tidings.internal.store.KeptSaga;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.SagaStatus;
-import dev.tidings.spi.store.KeptSaga;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

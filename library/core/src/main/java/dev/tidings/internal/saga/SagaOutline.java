@@ -1,9 +1,9 @@
 package dev.tidings.internal.saga;
 
+import dev.tidings.internal.store.ServiceRecords.SagaStep;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
-import dev.tidings.spi.store.ServiceRecords.SagaStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

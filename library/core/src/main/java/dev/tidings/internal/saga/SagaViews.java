@@ -1,5 +1,6 @@
 package dev.tidings.internal.saga;
 
+import dev.tidings.internal.store.KeptSaga;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas;
 import dev.tidings.saga.Sagas.Failing;
@@ -7,7 +8,6 @@ import dev.tidings.saga.Sagas.SagaTransition;
 import dev.tidings.saga.Sagas.SagaView;
 import dev.tidings.saga.Sagas.StepView;
 import dev.tidings.saga.StepPhase;
-import dev.tidings.spi.store.KeptSaga;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

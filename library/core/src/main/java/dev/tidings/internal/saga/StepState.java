@@ -2,8 +2,8 @@ package dev.tidings.internal.saga;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.tidings.internal.store.KeptProgress;
 import dev.tidings.saga.StepPhase;
-import dev.tidings.spi.store.KeptProgress;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

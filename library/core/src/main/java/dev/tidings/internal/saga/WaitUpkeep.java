@@ -1,11 +1,11 @@
 package dev.tidings.internal.saga;
 
 import dev.tidings.internal.ports.Port;
+import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.SagaWaits;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

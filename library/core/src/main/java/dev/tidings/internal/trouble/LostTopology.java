@@ -3,7 +3,7 @@ package dev.tidings.internal.trouble;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.ports.KnownTopology.Part;
+import dev.tidings.internal.broker.KnownTopology.Part;
 import java.time.Instant;
 
 /** The report of a queue, an exchange or a binding that the broker has lost. */

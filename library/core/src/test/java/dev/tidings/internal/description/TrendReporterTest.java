@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.monitoring.MessageCounts;
-import dev.tidings.spi.store.TrendRecords.Measurement;
-import dev.tidings.spi.store.TrendRecords.QueueCount;
+import dev.tidings.internal.store.TrendRecords.Measurement;
+import dev.tidings.internal.store.TrendRecords.QueueCount;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

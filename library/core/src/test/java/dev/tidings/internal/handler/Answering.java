@@ -4,9 +4,9 @@ import dev.tidings.Command;
 import dev.tidings.CommandHandler;
 import dev.tidings.MessageHandler;
 import dev.tidings.Subscription;
+import dev.tidings.internal.store.Answers;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
-import dev.tidings.spi.store.Answers;
 
 /** Gives tests of other packages the handler behind {@link Subscription#answer}. */
 public final class Answering {

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Message;
 import dev.tidings.internal.background.Housekeeper;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
 import java.net.URI;
 import java.sql.Connection;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.tidings.internal.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.RelaySettings;
+import dev.tidings.internal.store.Lanes;
 import dev.tidings.spi.ForwardingEnvironment;
-import dev.tidings.spi.store.Lanes;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

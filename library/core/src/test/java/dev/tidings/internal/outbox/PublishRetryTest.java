@@ -3,11 +3,11 @@ package dev.tidings.internal.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.OutboxRecord.Wait;
+import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.OutboxRecord.Wait;
-import dev.tidings.spi.store.PendingMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

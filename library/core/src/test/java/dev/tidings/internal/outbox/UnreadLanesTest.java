@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.RelaySettings;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.OutboxRecords.Claim;
+import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.OutgoingMessage;
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.OutboxRecords.Claim;
-import dev.tidings.spi.store.PendingMessage;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tidings.MessageProperties;
-import dev.tidings.internal.ports.RouteRecords;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.RouteRecords;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
-import dev.tidings.spi.store.PendingMessage;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.tidings.internal.saga;
 
+import dev.tidings.internal.store.Answers.Entry;
 import dev.tidings.saga.SagaStatus;
-import dev.tidings.spi.store.Answers.Entry;
 
 /** Bugs that tests plant around a saga, to see whether {@link Interleavings} finds them. */
 enum SagaBug {

@@ -2,7 +2,7 @@ package dev.tidings.internal.saga;
 
 import dev.tidings.Command;
 import dev.tidings.internal.saga.SagaEvent.Sent;
-import dev.tidings.spi.store.Answers.Entry;
+import dev.tidings.internal.store.Answers.Entry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

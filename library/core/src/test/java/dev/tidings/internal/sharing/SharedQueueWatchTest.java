@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Trouble;
 import dev.tidings.UnavailableException;
-import dev.tidings.internal.ports.ReaderTag;
-import dev.tidings.internal.ports.StoreInstances;
+import dev.tidings.internal.broker.ReaderTag;
+import dev.tidings.internal.store.StoreInstances;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;

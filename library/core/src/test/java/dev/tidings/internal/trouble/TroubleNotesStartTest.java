@@ -3,8 +3,8 @@ package dev.tidings.internal.trouble;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Trouble;
+import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.TroubleRecords;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.tidings.testkit.memory;
 
-import dev.tidings.spi.store.Announcements;
+import dev.tidings.internal.store.Announcements;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

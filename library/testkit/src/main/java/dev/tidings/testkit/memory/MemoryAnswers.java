@@ -1,6 +1,6 @@
 package dev.tidings.testkit.memory;
 
-import dev.tidings.spi.store.Answers;
+import dev.tidings.internal.store.Answers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import dev.tidings.deadletter.DeadLetterGroup;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.deadletter.UnhandledViews.ContentRow;
 import dev.tidings.internal.deadletter.UnhandledViews.GroupRow;
-import dev.tidings.spi.store.DeadLetterRecords;
+import dev.tidings.internal.store.DeadLetterRecords;
 import dev.tidings.testkit.memory.MemoryUnhandledRow.State;
 import java.time.Instant;
 import java.util.Comparator;

@@ -3,8 +3,8 @@ package dev.tidings.testkit.memory;
 import static java.util.Comparator.comparingLong;
 
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.ProjectionLog.Shard;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.ProjectionLog.Shard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -4,9 +4,9 @@ import static java.util.Comparator.comparing;
 
 import dev.tidings.Message;
 import dev.tidings.internal.inbox.MessageIdentity;
-import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.tidings.testkit.memory;
 
-import dev.tidings.spi.store.Lane;
-import dev.tidings.spi.store.Lanes;
+import dev.tidings.internal.store.Lane;
+import dev.tidings.internal.store.Lanes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package dev.tidings.testkit.memory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.EventLog.EventRecord;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.EventLog.EventRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;

@@ -7,7 +7,7 @@ import dev.tidings.eventstore.ProjectionStatus;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.eventstore.SwitchResult;
-import dev.tidings.spi.store.ProjectionLog.Parked;
+import dev.tidings.internal.store.ProjectionLog.Parked;
 import dev.tidings.testkit.memory.MemoryProjections.Entry;
 import java.time.Duration;
 import java.util.ArrayList;

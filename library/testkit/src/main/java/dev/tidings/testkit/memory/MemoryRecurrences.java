@@ -1,6 +1,6 @@
 package dev.tidings.testkit.memory;
 
-import dev.tidings.spi.store.Recurrences;
+import dev.tidings.internal.store.Recurrences;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.tidings.testkit.memory;
 
-import dev.tidings.internal.ports.Reservation;
-import dev.tidings.internal.ports.ReservingOutbox;
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.Reservation;
+import dev.tidings.internal.store.ReservingOutbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.tidings.testkit.memory;
 
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.PendingMessage;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.spi.store.SagaWaits;
+import dev.tidings.internal.store.SagaWaits;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

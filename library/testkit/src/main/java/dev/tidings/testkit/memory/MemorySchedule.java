@@ -3,9 +3,9 @@ package dev.tidings.testkit.memory;
 import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.Schedule;
 import dev.tidings.spi.store.Backlog;
-import dev.tidings.spi.store.PendingMessage;
-import dev.tidings.spi.store.Schedule;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

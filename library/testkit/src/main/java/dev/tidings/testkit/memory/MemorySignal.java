@@ -1,6 +1,6 @@
 package dev.tidings.testkit.memory;
 
-import dev.tidings.spi.store.OutboxSignal;
+import dev.tidings.internal.store.OutboxSignal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongConsumer;

@@ -3,10 +3,10 @@ package dev.tidings.testkit.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tidings.internal.store.KeptProgress;
+import dev.tidings.internal.store.KeptSaga;
+import dev.tidings.internal.store.SagaWaits.Declared;
 import dev.tidings.saga.SagaStatus;
-import dev.tidings.spi.store.KeptProgress;
-import dev.tidings.spi.store.KeptSaga;
-import dev.tidings.spi.store.SagaWaits.Declared;
 import dev.tidings.testkit.contract.store.Claimant;
 import dev.tidings.testkit.contract.store.StoreContract;
 import dev.tidings.testkit.contract.store.StoreFixture;

@@ -2,9 +2,9 @@ package dev.tidings.cli.event;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
+import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.event.EventJson;
-import dev.tidings.spi.store.EventLog.EventRecord;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,8 @@
 package dev.tidings.cli.explain;
 
 import dev.tidings.cli.text.Printable;
+import dev.tidings.internal.store.MessageHistory.Entry;
+import dev.tidings.internal.store.MessageHistory.Event;
 import dev.tidings.operations.story.Story;
 import dev.tidings.operations.story.Story.Chapter;
 import dev.tidings.operations.story.Story.Told;
@@ -8,8 +10,6 @@ import dev.tidings.operations.text.Ages;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.Unfinished;
 import dev.tidings.saga.Sagas.SagaView;
-import dev.tidings.spi.store.MessageHistory.Entry;
-import dev.tidings.spi.store.MessageHistory.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

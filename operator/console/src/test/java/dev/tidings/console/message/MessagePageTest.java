@@ -3,12 +3,12 @@ package dev.tidings.console.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.console.TestConsole;
+import dev.tidings.internal.store.MessageHistory.Entry;
+import dev.tidings.internal.store.MessageHistory.Event;
 import dev.tidings.operations.story.Trace.Gap;
 import dev.tidings.operations.story.Trace.Reach;
 import dev.tidings.operations.story.Trace.Table;
 import dev.tidings.operations.story.TraceSearch;
-import dev.tidings.spi.store.MessageHistory.Entry;
-import dev.tidings.spi.store.MessageHistory.Event;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

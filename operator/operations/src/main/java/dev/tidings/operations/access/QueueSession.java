@@ -1,6 +1,6 @@
 package dev.tidings.operations.access;
 
-import dev.tidings.internal.ports.QueueAdmin;
+import dev.tidings.internal.broker.QueueAdmin;
 import java.util.List;
 
 /**

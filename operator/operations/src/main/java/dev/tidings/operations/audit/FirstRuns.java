@@ -1,10 +1,10 @@
 package dev.tidings.operations.audit;
 
-import dev.tidings.internal.ports.ArchiveRecords.Evidence;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.run.FirstRun;
 import dev.tidings.internal.run.FirstRun.FollowUp;
 import dev.tidings.internal.run.RunMark;
+import dev.tidings.internal.store.ArchiveRecords.Evidence;
 import dev.tidings.operations.text.Sentences;
 import java.sql.SQLException;
 import java.time.Duration;

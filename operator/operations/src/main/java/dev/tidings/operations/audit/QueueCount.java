@@ -1,6 +1,6 @@
 package dev.tidings.operations.audit;
 
-import dev.tidings.internal.ports.ArchiveRecords.Evidence;
+import dev.tidings.internal.store.ArchiveRecords.Evidence;
 import dev.tidings.operations.text.Sentences;
 import java.time.Instant;
 import java.util.ArrayList;

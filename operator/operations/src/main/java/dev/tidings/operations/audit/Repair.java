@@ -2,7 +2,7 @@ package dev.tidings.operations.audit;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.tidings.internal.ports.ArchiveRecords.Evidence;
+import dev.tidings.internal.store.ArchiveRecords.Evidence;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.audit.RepairPlan.Choice;

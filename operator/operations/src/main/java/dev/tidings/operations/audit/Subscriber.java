@@ -1,7 +1,7 @@
 package dev.tidings.operations.audit;
 
 import dev.tidings.internal.bridge.BridgeNotes;
-import dev.tidings.internal.ports.ArchiveRecords.Evidence;
+import dev.tidings.internal.store.ArchiveRecords.Evidence;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.ByIndex;

@@ -1,7 +1,7 @@
 package dev.tidings.operations.contract;
 
-import dev.tidings.spi.store.Announcements;
-import dev.tidings.spi.store.Announcements.Announcement;
+import dev.tidings.internal.store.Announcements;
+import dev.tidings.internal.store.Announcements.Announcement;
 import java.util.List;
 
 /** Announcements of release 9e1fd961. Its instances do not renew them, so nobody can tell whether they still run. */

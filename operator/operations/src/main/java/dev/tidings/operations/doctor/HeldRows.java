@@ -1,8 +1,8 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.store.OutboxView.HeldBack;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.text.Sentences;
-import dev.tidings.spi.store.OutboxView.HeldBack;
 import java.sql.SQLException;
 import java.util.List;
 

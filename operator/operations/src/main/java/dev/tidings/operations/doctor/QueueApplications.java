@@ -1,6 +1,6 @@
 package dev.tidings.operations.doctor;
 
-import dev.tidings.internal.ports.ReaderTag;
+import dev.tidings.internal.broker.ReaderTag;
 import dev.tidings.operations.access.ManagementPlugin;
 import dev.tidings.operations.access.UnreachableException;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.tidings.operations.doctor;
 
 import dev.tidings.Trouble;
+import dev.tidings.internal.store.Attention;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.access.OldTables;
 import dev.tidings.operations.text.Sentences;
 import dev.tidings.postgres.StoreInspection;
-import dev.tidings.spi.store.Attention;
 import java.util.List;
 
 /** Check that a running instance has each version with open sagas. */

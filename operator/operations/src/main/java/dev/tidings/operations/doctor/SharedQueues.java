@@ -1,6 +1,6 @@
 package dev.tidings.operations.doctor;
 
-import dev.tidings.internal.ports.ReaderTag;
+import dev.tidings.internal.broker.ReaderTag;
 import dev.tidings.internal.sharing.SharedQueueWatch;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.text.Tool;

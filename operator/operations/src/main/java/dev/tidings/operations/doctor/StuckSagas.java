@@ -1,11 +1,11 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.store.Attention;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.text.Sentences;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas.SagaFilter;
-import dev.tidings.spi.store.Attention;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.store.OutboxView.HeldBack;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.Service;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
-import dev.tidings.spi.store.OutboxView.HeldBack;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

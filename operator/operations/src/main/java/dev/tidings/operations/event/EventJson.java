@@ -2,8 +2,8 @@ package dev.tidings.operations.event;
 
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.ProjectionStatus;
+import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.postgres.EventInspection.Stream;
-import dev.tidings.spi.store.EventLog.EventRecord;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,7 +1,7 @@
 package dev.tidings.operations.queue;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.ports.KnownTopology.Part;
+import dev.tidings.internal.broker.KnownTopology.Part;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.ManagementPlugin;

@@ -1,6 +1,6 @@
 package dev.tidings.operations.queue;
 
-import dev.tidings.internal.ports.Route;
+import dev.tidings.internal.store.Route;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.tidings.operations.queue;
 
-import dev.tidings.internal.ports.Route;
+import dev.tidings.internal.store.Route;
 import dev.tidings.operations.Service;
 import java.sql.SQLException;
 import java.util.List;

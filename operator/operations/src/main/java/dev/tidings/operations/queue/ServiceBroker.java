@@ -2,7 +2,7 @@ package dev.tidings.operations.queue;
 
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.UnavailableException;
-import dev.tidings.internal.ports.QueueAdmin;
+import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.QueueSession;
 import dev.tidings.operations.access.UnreachableException;

@@ -1,6 +1,6 @@
 package dev.tidings.operations.queue;
 
-import dev.tidings.internal.ports.Route;
+import dev.tidings.internal.store.Route;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.services.Answers;
 import dev.tidings.operations.services.Services;

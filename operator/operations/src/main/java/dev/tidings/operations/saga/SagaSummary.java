@@ -2,11 +2,11 @@ package dev.tidings.operations.saga;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.KeptProgress;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas.SagaView;
-import dev.tidings.spi.store.KeptProgress;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

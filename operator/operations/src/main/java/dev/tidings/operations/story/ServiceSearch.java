@@ -1,5 +1,6 @@
 package dev.tidings.operations.story;
 
+import dev.tidings.internal.store.MessageHistory.Entry;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.event.Streams;
@@ -11,7 +12,6 @@ import dev.tidings.operations.story.Trace.Reach;
 import dev.tidings.operations.story.Trace.Table;
 import dev.tidings.postgres.EventInspection.Stream;
 import dev.tidings.postgres.internal.inbox.PostgresHistory;
-import dev.tidings.spi.store.MessageHistory.Entry;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.tidings.operations.story;
 
+import dev.tidings.internal.store.MessageHistory.Entry;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.postgres.Unfinished;
 import dev.tidings.saga.Sagas.SagaView;
-import dev.tidings.spi.store.MessageHistory.Entry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

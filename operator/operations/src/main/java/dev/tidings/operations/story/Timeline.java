@@ -2,11 +2,11 @@ package dev.tidings.operations.story;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.tidings.internal.store.MessageHistory.Entry;
+import dev.tidings.internal.store.MessageHistory.Event;
 import dev.tidings.operations.story.Story.Chapter;
 import dev.tidings.operations.story.Story.Told;
 import dev.tidings.postgres.Unfinished;
-import dev.tidings.spi.store.MessageHistory.Entry;
-import dev.tidings.spi.store.MessageHistory.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

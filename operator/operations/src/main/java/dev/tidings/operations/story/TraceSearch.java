@@ -2,6 +2,7 @@ package dev.tidings.operations.story;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.tidings.internal.store.MessageHistory.Entry;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.saga.SagaSummary;
@@ -11,7 +12,6 @@ import dev.tidings.operations.story.Trace.Gap;
 import dev.tidings.operations.story.Trace.Letter;
 import dev.tidings.operations.story.Trace.Reach;
 import dev.tidings.postgres.EventInspection.Stream;
-import dev.tidings.spi.store.MessageHistory.Entry;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.tidings.operations.subscription;
 
-import dev.tidings.internal.ports.Route;
+import dev.tidings.internal.store.Route;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import java.sql.ResultSet;

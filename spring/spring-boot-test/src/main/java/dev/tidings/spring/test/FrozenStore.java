@@ -2,17 +2,17 @@ package dev.tidings.spring.test;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.KeptSaga;
+import dev.tidings.internal.store.OutboxParts;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.Recurrences;
+import dev.tidings.internal.store.Returns;
+import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.SagaStore.Timers;
+import dev.tidings.internal.store.Schedule;
+import dev.tidings.internal.store.Unhandled;
+import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.store.Failure;
-import dev.tidings.spi.store.KeptSaga;
-import dev.tidings.spi.store.OutboxParts;
-import dev.tidings.spi.store.PendingMessage;
-import dev.tidings.spi.store.Recurrences;
-import dev.tidings.spi.store.Returns;
-import dev.tidings.spi.store.SagaStore;
-import dev.tidings.spi.store.SagaStore.Timers;
-import dev.tidings.spi.store.Schedule;
-import dev.tidings.spi.store.Unhandled;
-import dev.tidings.spi.store.UnhandledMessages;
 import dev.tidings.testkit.ForwardingStore;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.tidings.spring.test;
 
-import dev.tidings.spi.store.KeptProgress;
-import dev.tidings.spi.store.KeptProgress.Step;
-import dev.tidings.spi.store.KeptSaga;
+import dev.tidings.internal.store.KeptProgress;
+import dev.tidings.internal.store.KeptProgress.Step;
+import dev.tidings.internal.store.KeptSaga;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

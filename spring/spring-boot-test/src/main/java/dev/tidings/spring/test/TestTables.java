@@ -1,8 +1,8 @@
 package dev.tidings.spring.test;
 
 import dev.tidings.StoreException;
+import dev.tidings.internal.store.KeptSaga;
 import dev.tidings.spi.Transactions;
-import dev.tidings.spi.store.KeptSaga;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

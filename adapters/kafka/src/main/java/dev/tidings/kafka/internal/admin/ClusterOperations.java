@@ -1,7 +1,7 @@
 package dev.tidings.kafka.internal.admin;
 
-import dev.tidings.internal.ports.BrokerNotes;
-import dev.tidings.internal.ports.QueueAdmin;
+import dev.tidings.internal.broker.BrokerNotes;
+import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.cluster.Cluster;

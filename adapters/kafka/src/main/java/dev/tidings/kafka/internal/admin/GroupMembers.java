@@ -1,7 +1,7 @@
 package dev.tidings.kafka.internal.admin;
 
-import dev.tidings.internal.ports.QueueReaders;
-import dev.tidings.internal.ports.ReaderTag;
+import dev.tidings.internal.broker.QueueReaders;
+import dev.tidings.internal.broker.ReaderTag;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.cluster.Cluster;

@@ -1,6 +1,6 @@
 package dev.tidings.kafka.internal.admin;
 
-import dev.tidings.internal.ports.BrokerNotes;
+import dev.tidings.internal.broker.BrokerNotes;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.KafkaOperations.Failure;
 import dev.tidings.kafka.internal.client.Calls;

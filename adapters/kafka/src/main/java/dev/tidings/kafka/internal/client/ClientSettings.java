@@ -1,7 +1,7 @@
 package dev.tidings.kafka.internal.client;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.internal.ports.ReaderTags;
+import dev.tidings.internal.broker.ReaderTags;
 import dev.tidings.kafka.KafkaBroker;
 import java.io.IOException;
 import java.net.InetSocketAddress;

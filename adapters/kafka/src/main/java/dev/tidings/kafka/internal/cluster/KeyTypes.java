@@ -1,7 +1,7 @@
 package dev.tidings.kafka.internal.cluster;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.ports.DeclaredTypes;
+import dev.tidings.internal.broker.DeclaredTypes;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Topic;

@@ -2,7 +2,7 @@ package dev.tidings.kafka.internal.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.ports.HostedService;
+import dev.tidings.internal.broker.HostedService;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.client.ClientSettings;

@@ -6,7 +6,7 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.background.BackgroundTask;
-import dev.tidings.internal.ports.Removal;
+import dev.tidings.internal.broker.Removal;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.client.Interval;

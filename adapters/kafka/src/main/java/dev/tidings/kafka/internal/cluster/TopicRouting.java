@@ -1,6 +1,6 @@
 package dev.tidings.kafka.internal.cluster;
 
-import dev.tidings.internal.ports.Routing;
+import dev.tidings.internal.broker.Routing;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.registry.Registry;

@@ -2,7 +2,7 @@ package dev.tidings.kafka.internal.registry;
 
 import dev.tidings.TidingsException;
 import dev.tidings.UnavailableException;
-import dev.tidings.internal.ports.BrokerNotes;
+import dev.tidings.internal.broker.BrokerNotes;
 import dev.tidings.kafka.internal.client.Calls;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.UnavailableException;
-import dev.tidings.internal.ports.QueueAdmin;
+import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.kafka.SharedKafka;
 import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.spi.Broker;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.internal.ports.HostedService;
+import dev.tidings.internal.broker.HostedService;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.Logged;
 import dev.tidings.kafka.SharedKafka;

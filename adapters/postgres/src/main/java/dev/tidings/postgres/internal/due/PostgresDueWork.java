@@ -2,12 +2,12 @@ package dev.tidings.postgres.internal.due;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.SagaStore.Definition;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
-import dev.tidings.spi.store.DueWork;
-import dev.tidings.spi.store.SagaStore.Definition;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package dev.tidings.postgres.internal.eventstore;
 
+import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.postgres.internal.jdbc.Schema;
-import dev.tidings.spi.store.EventLog.EventRecord;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;

@@ -3,9 +3,9 @@ package dev.tidings.postgres.internal.eventstore;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.EventLog.EventContent;
-import dev.tidings.spi.store.EventLog.EventRecord;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.EventLog.EventContent;
+import dev.tidings.internal.store.EventLog.EventRecord;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

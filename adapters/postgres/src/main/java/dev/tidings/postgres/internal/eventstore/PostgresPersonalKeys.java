@@ -1,10 +1,10 @@
 package dev.tidings.postgres.internal.eventstore;
 
+import dev.tidings.internal.store.PersonalKeys;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
-import dev.tidings.spi.store.PersonalKeys;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

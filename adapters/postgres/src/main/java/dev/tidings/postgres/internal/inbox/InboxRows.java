@@ -5,7 +5,7 @@ import static java.time.temporal.ChronoUnit.MILLIS;
 
 import dev.tidings.Message;
 import dev.tidings.internal.publish.TimeOrderedIds;
-import dev.tidings.spi.store.InboxKey;
+import dev.tidings.internal.store.InboxKey;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.tidings.postgres.internal.inbox;
 
+import dev.tidings.internal.store.Inbox;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.LockWait;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
-import dev.tidings.spi.store.Inbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

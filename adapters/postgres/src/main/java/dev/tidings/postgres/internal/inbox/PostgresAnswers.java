@@ -1,9 +1,9 @@
 package dev.tidings.postgres.internal.inbox;
 
+import dev.tidings.internal.store.Answers;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
 import dev.tidings.postgres.internal.jdbc.Jsonb;
 import dev.tidings.postgres.internal.jdbc.Schema;
-import dev.tidings.spi.store.Answers;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -2,12 +2,12 @@ package dev.tidings.postgres.internal.inbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.MessageHistory;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.postgres.internal.jdbc.StoredText;
-import dev.tidings.spi.store.MessageHistory;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,14 +1,14 @@
 package dev.tidings.postgres.internal.inbox;
 
-import dev.tidings.internal.ports.TimedInbox;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.store.TimedInbox;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
-import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.InboxKey;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

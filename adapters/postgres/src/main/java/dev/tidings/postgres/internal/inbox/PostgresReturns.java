@@ -2,6 +2,12 @@ package dev.tidings.postgres.internal.inbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.Claimed;
+import dev.tidings.internal.store.DeadLetterRecords;
+import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.store.Returns;
+import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.postgres.internal.due.DueFloor;
 import dev.tidings.postgres.internal.due.PostgresDueWork;
 import dev.tidings.postgres.internal.jdbc.Database;
@@ -10,13 +16,7 @@ import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.postgres.internal.jdbc.StoredProperties;
 import dev.tidings.spi.IncomingMessage;
-import dev.tidings.spi.store.Claimed;
-import dev.tidings.spi.store.DeadLetterRecords;
-import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.Failure;
-import dev.tidings.spi.store.InboxKey;
-import dev.tidings.spi.store.Returns;
-import dev.tidings.spi.store.UnhandledMessage;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

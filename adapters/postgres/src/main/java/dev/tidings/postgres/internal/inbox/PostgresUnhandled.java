@@ -1,15 +1,15 @@
 package dev.tidings.postgres.internal.inbox;
 
+import dev.tidings.internal.store.Claimed;
+import dev.tidings.internal.store.UnhandledMessage;
+import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sequences;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.postgres.internal.jdbc.StoredProperties;
 import dev.tidings.postgres.internal.jdbc.StoredText;
-import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.Failure;
-import dev.tidings.spi.store.UnhandledMessage;
-import dev.tidings.spi.store.UnhandledMessages;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.tidings.postgres.internal.monitoring;
 
+import dev.tidings.internal.store.Attention;
+import dev.tidings.internal.store.Attention.Count;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
-import dev.tidings.spi.store.Attention;
-import dev.tidings.spi.store.Attention.Count;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;

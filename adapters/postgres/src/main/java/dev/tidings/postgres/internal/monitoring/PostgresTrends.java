@@ -1,8 +1,8 @@
 package dev.tidings.postgres.internal.monitoring;
 
+import dev.tidings.internal.store.TrendRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
-import dev.tidings.spi.store.TrendRecords;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;

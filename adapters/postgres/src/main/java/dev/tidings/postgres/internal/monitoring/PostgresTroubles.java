@@ -1,14 +1,14 @@
 package dev.tidings.postgres.internal.monitoring;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.ports.StoreInstances;
+import dev.tidings.internal.store.Attention;
+import dev.tidings.internal.store.StoreInstances;
+import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.StoredText;
 import dev.tidings.postgres.internal.saga.MissingSagaVersions;
 import dev.tidings.postgres.internal.service.PostgresTopology;
-import dev.tidings.spi.store.Attention;
-import dev.tidings.spi.store.TroubleRecords;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,7 +1,7 @@
 package dev.tidings.postgres.internal.outbox;
 
+import dev.tidings.internal.store.OutboxRecords.Position;
 import dev.tidings.postgres.internal.jdbc.Schema;
-import dev.tidings.spi.store.OutboxRecords.Position;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

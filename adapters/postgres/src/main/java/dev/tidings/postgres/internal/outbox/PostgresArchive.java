@@ -3,9 +3,9 @@ package dev.tidings.postgres.internal.outbox;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Correlation;
-import dev.tidings.internal.ports.ArchiveRecords;
-import dev.tidings.internal.ports.ArchiveSettings;
-import dev.tidings.internal.ports.Routing;
+import dev.tidings.internal.broker.Routing;
+import dev.tidings.internal.store.ArchiveRecords;
+import dev.tidings.internal.store.ArchiveSettings;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;

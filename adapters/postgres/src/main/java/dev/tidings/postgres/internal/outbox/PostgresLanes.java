@@ -2,13 +2,13 @@ package dev.tidings.postgres.internal.outbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.Lane;
+import dev.tidings.internal.store.Lanes;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.KnownServers;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
-import dev.tidings.spi.store.Lane;
-import dev.tidings.spi.store.Lanes;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.tidings.postgres.internal.outbox;
 
+import dev.tidings.internal.store.OutboxView;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.KnownServers;
 import dev.tidings.postgres.internal.jdbc.Schema;
-import dev.tidings.spi.store.OutboxView;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

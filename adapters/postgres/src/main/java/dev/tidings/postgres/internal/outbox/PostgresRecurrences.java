@@ -2,10 +2,10 @@ package dev.tidings.postgres.internal.outbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.Recurrences;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
-import dev.tidings.spi.store.Recurrences;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

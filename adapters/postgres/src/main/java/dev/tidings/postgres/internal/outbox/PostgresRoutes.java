@@ -3,8 +3,8 @@ package dev.tidings.postgres.internal.outbox;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Correlation;
-import dev.tidings.internal.ports.Reservation;
-import dev.tidings.internal.ports.RouteRecords;
+import dev.tidings.internal.store.Reservation;
+import dev.tidings.internal.store.RouteRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;

@@ -3,14 +3,14 @@ package dev.tidings.postgres.internal.outbox;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Correlation;
+import dev.tidings.internal.store.Lane;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.Schedule;
 import dev.tidings.postgres.internal.due.DueFloor;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sequences;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
-import dev.tidings.spi.store.Lane;
-import dev.tidings.spi.store.PendingMessage;
-import dev.tidings.spi.store.Schedule;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

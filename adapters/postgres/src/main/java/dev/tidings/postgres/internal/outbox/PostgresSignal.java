@@ -2,11 +2,11 @@ package dev.tidings.postgres.internal.outbox;
 
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
+import dev.tidings.internal.store.OutboxSignal;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sessions;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.OutboxSignal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

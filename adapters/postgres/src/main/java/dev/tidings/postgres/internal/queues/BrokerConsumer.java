@@ -1,6 +1,6 @@
 package dev.tidings.postgres.internal.queues;
 
-import dev.tidings.internal.ports.PrefetchWindow;
+import dev.tidings.internal.broker.PrefetchWindow;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.spi.Delivery;

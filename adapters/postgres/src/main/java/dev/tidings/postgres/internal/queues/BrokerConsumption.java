@@ -2,7 +2,7 @@ package dev.tidings.postgres.internal.queues;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.ports.PrefetchWindow;
+import dev.tidings.internal.broker.PrefetchWindow;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.TemporaryConsumer;

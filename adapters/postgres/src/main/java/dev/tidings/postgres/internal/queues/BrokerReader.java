@@ -2,7 +2,7 @@ package dev.tidings.postgres.internal.queues;
 
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
-import dev.tidings.internal.ports.ReaderTags;
+import dev.tidings.internal.broker.ReaderTags;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.queues.BrokerConsumer.Claim;

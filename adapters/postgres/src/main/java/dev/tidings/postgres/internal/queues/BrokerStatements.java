@@ -2,8 +2,8 @@ package dev.tidings.postgres.internal.queues;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.Trouble;
-import dev.tidings.internal.ports.KnownTopology;
-import dev.tidings.internal.ports.Routing;
+import dev.tidings.internal.broker.KnownTopology;
+import dev.tidings.internal.broker.Routing;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.postgres.PostgresBroker;

@@ -3,10 +3,10 @@ package dev.tidings.postgres.internal.queues;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.internal.ports.KnownTopology;
-import dev.tidings.internal.ports.KnownTopology.Kind;
-import dev.tidings.internal.ports.KnownTopology.Part;
-import dev.tidings.internal.ports.Removal;
+import dev.tidings.internal.broker.KnownTopology;
+import dev.tidings.internal.broker.KnownTopology.Kind;
+import dev.tidings.internal.broker.KnownTopology.Part;
+import dev.tidings.internal.broker.Removal;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.Topology;

@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
-import dev.tidings.internal.ports.LocalDelivery;
+import dev.tidings.internal.broker.LocalDelivery;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.queues.BrokerStatements.Routed;
 import dev.tidings.spi.DatabaseOutage;

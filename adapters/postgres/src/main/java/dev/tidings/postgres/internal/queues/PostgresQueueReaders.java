@@ -2,8 +2,8 @@ package dev.tidings.postgres.internal.queues;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.ports.QueueReaders;
-import dev.tidings.internal.ports.ReaderTag;
+import dev.tidings.internal.broker.QueueReaders;
+import dev.tidings.internal.broker.ReaderTag;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.spi.Broker;

@@ -5,7 +5,7 @@ import dev.tidings.NotPublishedException;
 import dev.tidings.TidingsException;
 import dev.tidings.UnavailableException;
 import dev.tidings.deadletter.DeadLetterHeaders;
-import dev.tidings.internal.ports.KnownTopology;
+import dev.tidings.internal.broker.KnownTopology;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;

@@ -1,9 +1,9 @@
 package dev.tidings.postgres.internal.retention;
 
 import dev.tidings.internal.retention.Horizon;
+import dev.tidings.internal.store.Retention;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
-import dev.tidings.spi.store.Retention;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.tidings.postgres.internal.saga;
 
 import dev.tidings.Trouble;
+import dev.tidings.internal.store.Attention;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.IndexedQuery;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.spi.store.Attention;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

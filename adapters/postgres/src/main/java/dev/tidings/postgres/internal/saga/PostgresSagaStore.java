@@ -1,5 +1,7 @@
 package dev.tidings.postgres.internal.saga;
 
+import dev.tidings.internal.store.KeptSaga;
+import dev.tidings.internal.store.SagaStore;
 import dev.tidings.postgres.internal.due.DueFloor;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
@@ -10,8 +12,6 @@ import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.postgres.internal.jdbc.StoredText;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.saga.SagaStatus;
-import dev.tidings.spi.store.KeptSaga;
-import dev.tidings.spi.store.SagaStore;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

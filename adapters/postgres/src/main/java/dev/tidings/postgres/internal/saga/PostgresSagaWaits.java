@@ -1,6 +1,7 @@
 package dev.tidings.postgres.internal.saga;
 
-import dev.tidings.internal.ports.VersionedWaits;
+import dev.tidings.internal.store.SagaStore.Definition;
+import dev.tidings.internal.store.VersionedWaits;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.IndexedQuery;
 import dev.tidings.postgres.internal.jdbc.Schema;
@@ -8,7 +9,6 @@ import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.StoredProperties;
 import dev.tidings.postgres.internal.jdbc.StoredText;
 import dev.tidings.spi.IncomingMessage;
-import dev.tidings.spi.store.SagaStore.Definition;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

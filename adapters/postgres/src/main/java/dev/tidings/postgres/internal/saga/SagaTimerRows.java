@@ -1,10 +1,10 @@
 package dev.tidings.postgres.internal.saga;
 
+import dev.tidings.internal.store.SagaStore.Definition;
+import dev.tidings.internal.store.SagaStore.Timers;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
-import dev.tidings.spi.store.SagaStore.Definition;
-import dev.tidings.spi.store.SagaStore.Timers;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package dev.tidings.postgres.internal.saga;
 
-import dev.tidings.spi.store.KeptProgress;
+import dev.tidings.internal.store.KeptProgress;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;

@@ -2,11 +2,11 @@ package dev.tidings.postgres.internal.service;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.Announcements;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.spi.store.Announcements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneOffset;

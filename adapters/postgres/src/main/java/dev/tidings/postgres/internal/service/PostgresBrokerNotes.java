@@ -1,7 +1,7 @@
 package dev.tidings.postgres.internal.service;
 
 import dev.tidings.UnavailableException;
-import dev.tidings.internal.ports.BrokerNotes;
+import dev.tidings.internal.broker.BrokerNotes;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.spi.DatabaseOutage;

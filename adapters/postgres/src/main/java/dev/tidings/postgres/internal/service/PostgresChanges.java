@@ -1,10 +1,10 @@
 package dev.tidings.postgres.internal.service;
 
 import dev.tidings.UnavailableException;
-import dev.tidings.internal.ports.ChangeRecords;
-import dev.tidings.internal.ports.Links;
-import dev.tidings.internal.ports.Route;
-import dev.tidings.internal.ports.ServicePast;
+import dev.tidings.internal.store.ChangeRecords;
+import dev.tidings.internal.store.Links;
+import dev.tidings.internal.store.Route;
+import dev.tidings.internal.store.ServicePast;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.spi.DatabaseOutage;

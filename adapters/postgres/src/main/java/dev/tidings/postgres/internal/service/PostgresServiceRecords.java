@@ -1,15 +1,15 @@
 package dev.tidings.postgres.internal.service;
 
-import dev.tidings.internal.ports.ArchiveRecords;
-import dev.tidings.internal.ports.BrokerNotes;
-import dev.tidings.internal.ports.ChangeRecords;
+import dev.tidings.internal.broker.BrokerNotes;
+import dev.tidings.internal.broker.TopologyRecords;
 import dev.tidings.internal.ports.Port;
-import dev.tidings.internal.ports.TopologyRecords;
+import dev.tidings.internal.store.ArchiveRecords;
+import dev.tidings.internal.store.ChangeRecords;
+import dev.tidings.internal.store.ServiceRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
 import dev.tidings.postgres.internal.outbox.PostgresArchive;
-import dev.tidings.spi.store.ServiceRecords;
 import java.net.URI;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -3,9 +3,9 @@ package dev.tidings.postgres.internal.service;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.ports.KnownTopology.Kind;
-import dev.tidings.internal.ports.KnownTopology.Part;
-import dev.tidings.internal.ports.TopologyRecords;
+import dev.tidings.internal.broker.KnownTopology.Kind;
+import dev.tidings.internal.broker.KnownTopology.Part;
+import dev.tidings.internal.broker.TopologyRecords;
 import dev.tidings.internal.trouble.LostTopology;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;

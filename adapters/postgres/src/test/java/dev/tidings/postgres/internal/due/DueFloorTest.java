@@ -3,8 +3,8 @@ package dev.tidings.postgres.internal.due;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.internal.store.SagaStore;
 import dev.tidings.postgres.fixtures.SharedSchema;
-import dev.tidings.spi.store.SagaStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

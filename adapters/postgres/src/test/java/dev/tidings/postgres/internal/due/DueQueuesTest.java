@@ -3,10 +3,10 @@ package dev.tidings.postgres.internal.due;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.SagaStore;
 import dev.tidings.postgres.fixtures.Moved;
 import dev.tidings.postgres.fixtures.World;
-import dev.tidings.spi.store.DueWork;
-import dev.tidings.spi.store.SagaStore;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Set;

@@ -4,8 +4,8 @@ import static dev.tidings.deadletter.UnhandledFilter.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.internal.deadletter.UnhandledViews.RetriesStatus;
+import dev.tidings.internal.store.Claimed;
 import dev.tidings.postgres.fixtures.World;
-import dev.tidings.spi.store.Claimed;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
 import dev.tidings.postgres.fixtures.World;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -3,10 +3,10 @@ package dev.tidings.postgres.internal.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.internal.store.DeadLetterRecords;
 import dev.tidings.postgres.fixtures.SharedSchema;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
-import dev.tidings.spi.store.DeadLetterRecords;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -1,16 +1,16 @@
 package dev.tidings.postgres.internal.inbox;
 
-import static dev.tidings.spi.store.DeduplicationResult.SEEN;
-import static dev.tidings.spi.store.DeduplicationResult.UNSEEN;
+import static dev.tidings.internal.store.DeduplicationResult.SEEN;
+import static dev.tidings.internal.store.DeduplicationResult.UNSEEN;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.internal.publish.TimeOrderedIds;
+import dev.tidings.internal.store.Inbox.Sought;
+import dev.tidings.internal.store.InboxKey;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.fixtures.PageCount;
 import dev.tidings.postgres.fixtures.World;
-import dev.tidings.spi.store.Inbox.Sought;
-import dev.tidings.spi.store.InboxKey;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.fixtures.OneSession;
 import dev.tidings.postgres.fixtures.SharedSchema;
-import dev.tidings.spi.store.InboxKey;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.sql.Connection;

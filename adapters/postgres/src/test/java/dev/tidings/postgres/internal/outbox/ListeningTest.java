@@ -4,6 +4,7 @@ import static dev.tidings.testkit.contract.store.StoreSteps.forAWhile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.internal.store.OutboxSignal;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.postgres.fixtures.OneSession;
@@ -12,7 +13,6 @@ import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.OutboxSignal;
 import java.lang.reflect.InvocationTargetException;
 import java.sql.SQLException;
 import java.time.Duration;

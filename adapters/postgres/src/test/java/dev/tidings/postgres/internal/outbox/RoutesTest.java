@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.ports.Port;
-import dev.tidings.internal.ports.RouteRecords;
-import dev.tidings.internal.ports.RouteRecords.Address;
-import dev.tidings.internal.ports.RouteRecords.News;
-import dev.tidings.internal.ports.RouteRecords.Unrouted;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.RouteRecords;
+import dev.tidings.internal.store.RouteRecords.Address;
+import dev.tidings.internal.store.RouteRecords.News;
+import dev.tidings.internal.store.RouteRecords.Unrouted;
 import dev.tidings.postgres.fixtures.World;
 import dev.tidings.spi.OutgoingMessage;
-import dev.tidings.spi.store.PendingMessage;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;

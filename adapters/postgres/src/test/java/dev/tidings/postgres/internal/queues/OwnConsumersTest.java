@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.tidings.internal.ports.LocalDelivery;
+import dev.tidings.internal.broker.LocalDelivery;
 import dev.tidings.internal.publish.Copy;
+import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.fixtures.Gate;
 import dev.tidings.postgres.fixtures.SharedDatabase;
@@ -17,7 +18,6 @@ import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
-import dev.tidings.spi.store.PendingMessage;
 import dev.tidings.testkit.contract.broker.BrokerSteps;
 import dev.tidings.testkit.contract.broker.Names;
 import dev.tidings.testkit.contract.broker.Received;

@@ -3,13 +3,13 @@ package dev.tidings.postgres.internal.saga;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.internal.store.KeptProgress;
+import dev.tidings.internal.store.KeptSaga;
+import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.SagaStore.Definition;
 import dev.tidings.postgres.fixtures.World;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas.SagaFilter;
-import dev.tidings.spi.store.KeptProgress;
-import dev.tidings.spi.store.KeptSaga;
-import dev.tidings.spi.store.SagaStore;
-import dev.tidings.spi.store.SagaStore.Definition;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

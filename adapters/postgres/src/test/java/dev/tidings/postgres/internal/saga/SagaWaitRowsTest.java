@@ -4,12 +4,12 @@ import static dev.tidings.testkit.contract.store.StoreSteps.begin;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.internal.store.SagaWaits;
+import dev.tidings.internal.store.SagaWaits.Declared;
+import dev.tidings.internal.store.SagaWaits.Match;
+import dev.tidings.internal.store.SagaWaits.Waiter;
 import dev.tidings.postgres.fixtures.SharedSchema;
 import dev.tidings.postgres.fixtures.WaitStatements;
-import dev.tidings.spi.store.SagaWaits;
-import dev.tidings.spi.store.SagaWaits.Declared;
-import dev.tidings.spi.store.SagaWaits.Match;
-import dev.tidings.spi.store.SagaWaits.Waiter;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.Message;
 import dev.tidings.Transaction;
+import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.transaction.LastWrites;
-import dev.tidings.spi.store.DeduplicationResult;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.Correlation;
 import dev.tidings.internal.publish.TimeOrderedIds;
-import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.tidings.internal.consumer.intake;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

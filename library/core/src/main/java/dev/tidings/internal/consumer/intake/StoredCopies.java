@@ -3,7 +3,7 @@ package dev.tidings.internal.consumer.intake;
 import dev.tidings.Message;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.intake.Deduplication.HandledMeanwhileException;
-import dev.tidings.spi.store.DeduplicationResult;
+import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.spi.store.Failure;
 import java.sql.SQLException;
 

@@ -2,8 +2,8 @@ package dev.tidings.testkit.contract.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tidings.spi.store.Announcements;
-import dev.tidings.spi.store.Announcements.Announcement;
+import dev.tidings.internal.store.Announcements;
+import dev.tidings.internal.store.Announcements.Announcement;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

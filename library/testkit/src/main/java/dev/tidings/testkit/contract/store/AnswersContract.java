@@ -6,9 +6,9 @@ import static dev.tidings.testkit.contract.store.StoreSteps.meanwhile;
 import static dev.tidings.testkit.contract.store.StoreSteps.transact;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tidings.spi.store.Answers;
-import dev.tidings.spi.store.Answers.Answer;
-import dev.tidings.spi.store.Answers.Entry;
+import dev.tidings.internal.store.Answers;
+import dev.tidings.internal.store.Answers.Answer;
+import dev.tidings.internal.store.Answers.Entry;
 import org.junit.jupiter.api.Test;
 
 /** Rules for the stored answers of saga participants. */

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.EventLog.Appended;
+import dev.tidings.internal.store.EventLog.Appended;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 

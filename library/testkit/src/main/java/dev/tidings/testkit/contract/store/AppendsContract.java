@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.internal.store.EventLog.Appended;
 import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.spi.store.EventLog.Appended;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 

@@ -13,9 +13,9 @@ import static dev.tidings.testkit.contract.store.UnhandledSteps.ofQueue;
 import static java.util.Comparator.comparingInt;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.internal.store.Attention;
+import dev.tidings.internal.store.Attention.Count;
 import dev.tidings.saga.SagaStatus;
-import dev.tidings.spi.store.Attention;
-import dev.tidings.spi.store.Attention.Count;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -10,9 +10,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.deadletter.UnhandledFilter;
-import dev.tidings.spi.store.Claimed;
+import dev.tidings.internal.store.Claimed;
+import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.spi.store.Failure;
-import dev.tidings.spi.store.UnhandledMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,12 +15,12 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.internal.store.EventLog.Append;
+import dev.tidings.internal.store.EventLog.EventContent;
+import dev.tidings.internal.store.ProjectionLog.Registration;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.spi.store.Backlog.Place;
-import dev.tidings.spi.store.EventLog.Append;
-import dev.tidings.spi.store.EventLog.EventContent;
-import dev.tidings.spi.store.ProjectionLog.Registration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

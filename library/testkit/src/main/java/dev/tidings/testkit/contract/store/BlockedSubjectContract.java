@@ -1,7 +1,7 @@
 package dev.tidings.testkit.contract.store;
 
-import static dev.tidings.spi.store.DeduplicationResult.BLOCKED;
-import static dev.tidings.spi.store.DeduplicationResult.UNSEEN;
+import static dev.tidings.internal.store.DeduplicationResult.BLOCKED;
+import static dev.tidings.internal.store.DeduplicationResult.UNSEEN;
 import static dev.tidings.testkit.contract.store.StoreSteps.begin;
 import static dev.tidings.testkit.contract.store.StoreSteps.eventually;
 import static dev.tidings.testkit.contract.store.StoreSteps.meanwhile;
@@ -12,10 +12,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
+import dev.tidings.internal.store.Claimed;
+import dev.tidings.internal.store.Returns;
+import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.spi.store.Claimed;
-import dev.tidings.spi.store.Returns;
-import dev.tidings.spi.store.UnhandledMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

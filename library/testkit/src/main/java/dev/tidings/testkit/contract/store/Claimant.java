@@ -2,14 +2,14 @@ package dev.tidings.testkit.contract.store;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.spi.store.Lane;
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.OutboxRecords;
-import dev.tidings.spi.store.OutboxRecords.Claim;
-import dev.tidings.spi.store.OutboxRecords.Limit;
-import dev.tidings.spi.store.OutboxRecords.Position;
-import dev.tidings.spi.store.OutboxRecords.Settled;
-import dev.tidings.spi.store.OutboxRecords.Sweep;
+import dev.tidings.internal.store.Lane;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.OutboxRecords;
+import dev.tidings.internal.store.OutboxRecords.Claim;
+import dev.tidings.internal.store.OutboxRecords.Limit;
+import dev.tidings.internal.store.OutboxRecords.Position;
+import dev.tidings.internal.store.OutboxRecords.Settled;
+import dev.tidings.internal.store.OutboxRecords.Sweep;
 import dev.tidings.spi.store.Store;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.tidings.testkit.contract.store;
 
-import static dev.tidings.spi.store.DeduplicationResult.UNSEEN;
-import static dev.tidings.spi.store.DeduplicationResult.WAITING;
+import static dev.tidings.internal.store.DeduplicationResult.UNSEEN;
+import static dev.tidings.internal.store.DeduplicationResult.WAITING;
 import static dev.tidings.testkit.contract.store.StoreSteps.AT_ONCE;
 import static dev.tidings.testkit.contract.store.StoreSteps.LONG;
 import static dev.tidings.testkit.contract.store.StoreSteps.begin;
@@ -14,8 +14,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.tidings.spi.store.Claimed;
-import dev.tidings.spi.store.UnhandledMessage;
+import dev.tidings.internal.store.Claimed;
+import dev.tidings.internal.store.UnhandledMessage;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

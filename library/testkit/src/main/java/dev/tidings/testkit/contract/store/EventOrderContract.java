@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.EventLog.EventRecord;
+import dev.tidings.internal.store.EventLog.EventRecord;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,12 +2,12 @@ package dev.tidings.testkit.contract.store;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.EventLog.Append;
-import dev.tidings.spi.store.EventLog.Appended;
-import dev.tidings.spi.store.EventLog.EventContent;
-import dev.tidings.spi.store.EventLog.EventRecord;
-import dev.tidings.spi.store.EventLog.Page;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.EventLog.Append;
+import dev.tidings.internal.store.EventLog.Appended;
+import dev.tidings.internal.store.EventLog.EventContent;
+import dev.tidings.internal.store.EventLog.EventRecord;
+import dev.tidings.internal.store.EventLog.Page;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.EventLog.Append;
-import dev.tidings.spi.store.EventLog.Appended;
-import dev.tidings.spi.store.EventLog.EventContent;
-import dev.tidings.spi.store.EventLog.EventRecord;
-import dev.tidings.spi.store.ProjectionLog.Shard;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.EventLog.Append;
+import dev.tidings.internal.store.EventLog.Appended;
+import dev.tidings.internal.store.EventLog.EventContent;
+import dev.tidings.internal.store.EventLog.EventRecord;
+import dev.tidings.internal.store.ProjectionLog.Shard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package dev.tidings.testkit.contract.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tidings.spi.store.MessageHistory;
-import dev.tidings.spi.store.MessageHistory.Entry;
-import dev.tidings.spi.store.MessageHistory.Event;
+import dev.tidings.internal.store.MessageHistory;
+import dev.tidings.internal.store.MessageHistory.Entry;
+import dev.tidings.internal.store.MessageHistory.Event;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

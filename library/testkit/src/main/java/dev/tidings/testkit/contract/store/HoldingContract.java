@@ -8,9 +8,9 @@ import static dev.tidings.testkit.contract.store.StoreSteps.text;
 import static dev.tidings.testkit.contract.store.StoreSteps.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.OutboxRecords;
-import dev.tidings.spi.store.OutboxView.HeldBack;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.OutboxRecords;
+import dev.tidings.internal.store.OutboxView.HeldBack;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package dev.tidings.testkit.contract.store;
 
-import static dev.tidings.spi.store.DeduplicationResult.FORGOTTEN;
-import static dev.tidings.spi.store.DeduplicationResult.SEEN;
-import static dev.tidings.spi.store.DeduplicationResult.UNSEEN;
+import static dev.tidings.internal.store.DeduplicationResult.FORGOTTEN;
+import static dev.tidings.internal.store.DeduplicationResult.SEEN;
+import static dev.tidings.internal.store.DeduplicationResult.UNSEEN;
 import static dev.tidings.testkit.contract.store.StoreSteps.begin;
 import static dev.tidings.testkit.contract.store.StoreSteps.eventually;
 import static dev.tidings.testkit.contract.store.StoreSteps.forAWhile;
@@ -13,10 +13,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Message;
 import dev.tidings.internal.publish.TimeOrderedIds;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

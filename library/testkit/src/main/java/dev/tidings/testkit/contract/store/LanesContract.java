@@ -7,8 +7,8 @@ import static dev.tidings.testkit.contract.store.StoreSteps.meanwhile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.tidings.spi.store.Lane;
-import dev.tidings.spi.store.Lanes;
+import dev.tidings.internal.store.Lane;
+import dev.tidings.internal.store.Lanes;
 import dev.tidings.testkit.Patience;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -12,12 +12,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.store.Lane;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.OutboxRecords.Sweep;
+import dev.tidings.internal.store.OutboxSignal;
+import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.OutgoingMessage;
-import dev.tidings.spi.store.Lane;
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.OutboxRecords.Sweep;
-import dev.tidings.spi.store.OutboxSignal;
-import dev.tidings.spi.store.PendingMessage;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;

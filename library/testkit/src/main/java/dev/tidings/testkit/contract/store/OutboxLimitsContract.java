@@ -4,9 +4,9 @@ import static dev.tidings.testkit.contract.store.StoreSteps.publish;
 import static dev.tidings.testkit.contract.store.StoreSteps.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.OutboxRecords.Limit;
-import dev.tidings.spi.store.OutboxRecords.Sweep;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.OutboxRecords.Limit;
+import dev.tidings.internal.store.OutboxRecords.Sweep;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

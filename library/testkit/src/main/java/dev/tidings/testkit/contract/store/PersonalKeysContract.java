@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.PersonalKeys;
-import dev.tidings.spi.store.PersonalKeys.StoredKey;
+import dev.tidings.internal.store.PersonalKeys;
+import dev.tidings.internal.store.PersonalKeys.StoredKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

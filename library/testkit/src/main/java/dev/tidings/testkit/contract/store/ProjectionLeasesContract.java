@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.ProjectionLog.Lease;
+import dev.tidings.internal.store.ProjectionLog.Lease;
 import dev.tidings.testkit.Patience;
 import java.sql.SQLException;
 import java.time.Duration;

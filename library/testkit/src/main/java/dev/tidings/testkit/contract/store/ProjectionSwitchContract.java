@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.Projections.Differences;
 import dev.tidings.eventstore.SwitchResult;
-import dev.tidings.spi.store.ProjectionLog.Permit;
+import dev.tidings.internal.store.ProjectionLog.Permit;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -8,8 +8,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.tidings.spi.store.Recurrences;
-import dev.tidings.spi.store.Recurrences.Position;
+import dev.tidings.internal.store.Recurrences;
+import dev.tidings.internal.store.Recurrences.Position;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Instant;

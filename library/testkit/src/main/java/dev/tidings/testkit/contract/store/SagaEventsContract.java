@@ -9,9 +9,9 @@ import static dev.tidings.testkit.contract.store.WaitSteps.MATCH;
 import static dev.tidings.testkit.contract.store.WaitSteps.REVIEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tidings.spi.store.SagaStore;
-import dev.tidings.spi.store.SagaWaits.Declared;
-import dev.tidings.spi.store.SagaWaits.Match;
+import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.SagaWaits.Declared;
+import dev.tidings.internal.store.SagaWaits.Match;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

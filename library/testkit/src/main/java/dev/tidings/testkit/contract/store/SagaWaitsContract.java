@@ -12,11 +12,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.tidings.internal.store.SagaStore.Entry;
+import dev.tidings.internal.store.SagaWaits.Declared;
+import dev.tidings.internal.store.SagaWaits.Waiter;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas.SagaTransition;
-import dev.tidings.spi.store.SagaStore.Entry;
-import dev.tidings.spi.store.SagaWaits.Declared;
-import dev.tidings.spi.store.SagaWaits.Waiter;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -9,9 +9,9 @@ import static dev.tidings.testkit.contract.store.StoreSteps.transact;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.Schedule;
 import dev.tidings.spi.OutgoingMessage;
-import dev.tidings.spi.store.PendingMessage;
-import dev.tidings.spi.store.Schedule;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.EventLog.Appended;
-import dev.tidings.spi.store.EventLog.EventContent;
-import dev.tidings.spi.store.EventLog.EventRecord;
+import dev.tidings.internal.store.EventLog.Appended;
+import dev.tidings.internal.store.EventLog.EventContent;
+import dev.tidings.internal.store.EventLog.EventRecord;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;

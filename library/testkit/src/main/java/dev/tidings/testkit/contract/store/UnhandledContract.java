@@ -1,8 +1,8 @@
 package dev.tidings.testkit.contract.store;
 
-import static dev.tidings.spi.store.DeduplicationResult.SEEN;
-import static dev.tidings.spi.store.DeduplicationResult.UNSEEN;
-import static dev.tidings.spi.store.DeduplicationResult.WAITING;
+import static dev.tidings.internal.store.DeduplicationResult.SEEN;
+import static dev.tidings.internal.store.DeduplicationResult.UNSEEN;
+import static dev.tidings.internal.store.DeduplicationResult.WAITING;
 import static dev.tidings.testkit.contract.store.StoreSteps.AT_ONCE;
 import static dev.tidings.testkit.contract.store.StoreSteps.LONG;
 import static dev.tidings.testkit.contract.store.StoreSteps.transact;
@@ -13,14 +13,14 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.internal.store.Claimed;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.store.Returns;
+import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.spi.IncomingMessage;
-import dev.tidings.spi.store.Claimed;
-import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Failure;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
-import dev.tidings.spi.store.Returns;
-import dev.tidings.spi.store.UnhandledMessage;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.tidings.testkit.internal.simulation;
 
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.ProjectionLog;
 import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.ProjectionLog;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

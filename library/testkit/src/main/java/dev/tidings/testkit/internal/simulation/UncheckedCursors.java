@@ -1,7 +1,7 @@
 package dev.tidings.testkit.internal.simulation;
 
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.OutboxRecords;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.OutboxRecords;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;

@@ -2,22 +2,22 @@ package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Pauses;
-import dev.tidings.internal.ports.ReservingOutbox;
+import dev.tidings.internal.store.Answers;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.Lanes;
+import dev.tidings.internal.store.Outbox;
+import dev.tidings.internal.store.OutboxRecords;
+import dev.tidings.internal.store.OutboxSignal;
+import dev.tidings.internal.store.ProjectionLog;
+import dev.tidings.internal.store.ReservingOutbox;
+import dev.tidings.internal.store.Returns;
+import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.SagaWaits;
+import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Transactions;
-import dev.tidings.spi.store.Answers;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.Lanes;
-import dev.tidings.spi.store.Outbox;
-import dev.tidings.spi.store.OutboxRecords;
-import dev.tidings.spi.store.OutboxSignal;
-import dev.tidings.spi.store.ProjectionLog;
-import dev.tidings.spi.store.Returns;
-import dev.tidings.spi.store.SagaStore;
-import dev.tidings.spi.store.SagaWaits;
-import dev.tidings.spi.store.UnhandledMessages;
 import java.util.random.RandomGenerator;
 
 /** Replacements for parts of a service. A test plants a bug with them, which the simulation must find. */

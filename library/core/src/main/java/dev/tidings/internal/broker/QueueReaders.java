@@ -1,0 +1,14 @@
+package dev.tidings.internal.broker;
+
+import java.util.Map;
+import java.util.Set;
+
+/** The port of a broker that tells its clients who reads a queue. Used by one thread at a time. */
+public interface QueueReaders {
+
+    /** Returns the tags of the living consumers. Leaves out a queue whose consumers are uncertain now. */
+    Map<String, Set<ReaderTag>> of(Set<String> queues);
+
+    /** Lets others see this client's source and store from now on, if its consumers show only their instance. */
+    default void introduce(ReaderTag own) {}
+}

@@ -1,0 +1,27 @@
+package dev.tidings.internal.store;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.internal.text.LogText;
+import dev.tidings.spi.MessageType;
+import dev.tidings.spi.MessageTypes;
+import java.time.Duration;
+import java.util.List;
+
+/** @param withoutBodies the names of the types of which only the ids are kept */
+public record ArchiveSettings(Duration retention, List<String> withoutBodies) {
+
+    public ArchiveSettings {
+        if (retention.toDays() < 1 || retention.toDays() > 365)
+            throw new ConfigurationException("The archive's retention is " + retention + "; it must be 1 to 365 days.");
+        withoutBodies = List.copyOf(withoutBodies);
+    }
+
+    /** A misspelt name would keep the bodies that it should exclude. */
+    public void requireKnown(MessageTypes types) {
+        for (var name : withoutBodies)
+            if (types.named(name) == null)
+                throw new ConfigurationException("The archive should keep no bodies of '" + LogText.of(name)
+                        + "', but this service has no such type. Use one of "
+                        + types.all().stream().map(MessageType::name).sorted().toList() + ".");
+    }
+}

@@ -1,0 +1,46 @@
+package dev.tidings.internal.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The messages that each consumer has handled, to detect duplicates. Thread-safe. */
+public interface Inbox {
+
+    /** Returns the state of each message, in a transaction of its own. The answer may soon be outdated. */
+    List<DeduplicationResult> look(List<Sought> messages) throws SQLException;
+
+    /**
+     * A message to look for.
+     *
+     * @param subject null if the order does not matter
+     */
+    record Sought(InboxKey key, @Nullable String subject) {
+
+        /** Returns a search for a message whose order does not matter. */
+        public static Sought of(InboxKey key) {
+            return new Sought(key, null);
+        }
+    }
+
+    /**
+     * Remembers messages in the transaction that handled them. Waits for another transaction that adds the same.
+     *
+     * @return false if one of them was known; the transaction must be rolled back
+     */
+    boolean add(Connection transaction, List<InboxKey> keys) throws SQLException;
+
+    /**
+     * Notes the progress of consumers, prepares the next days, and deletes entries that no consumer needs. If several
+     * instances call this, one does the work.
+     *
+     * @param progress the newest time of a message that each consumer has handled
+     * @param retention for how long duplicates are detected, counted back from the newest message of the slowest
+     *     consumer. Before the first message it counts from the first call
+     */
+    void keep(Map<String, Instant> progress, Duration retention) throws SQLException;
+}

@@ -1,0 +1,53 @@
+package dev.tidings.internal.store;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+
+/**
+ * The leases of instances on the lanes of an outbox, by the database's clock. A lane's epoch rises with each new lease,
+ * so that the store can refuse an earlier owner. Thread-safe.
+ */
+public interface Lanes {
+
+    /** Reports that an owner is alive, and extends the leases that it still holds. */
+    Renewal renew(String owner, Duration lease) throws SQLException;
+
+    /**
+     * Renews as {@link #renew(String, Duration)} does, and returns how many lanes the owner should hold.
+     *
+     * <p>All owners get equal shares while one of them is behind, or uses the other method. An owner that falls behind keeps
+     * its share for one more renewal, so that the others are ready for its lanes. At other times the owner of lane 0 gets
+     * all lanes; if that lane is free, each caller does. By default, the shares are always equal.
+     */
+    default Share renew(String owner, Duration lease, boolean isBehind) throws SQLException {
+        var renewal = renew(owner, lease);
+        return new Share(renewal, Math.ceilDiv(Lane.COUNT, Math.max(1, renewal.owners())));
+    }
+
+    /** Takes lanes that nobody holds, and returns the epoch of each. */
+    Map<Integer, Long> take(String owner, int atMost, Duration lease) throws SQLException;
+
+    /** Gives lanes back, so that others can take them at once. Ignores lanes of other owners. */
+    void release(String owner, Collection<Integer> lanes) throws SQLException;
+
+    /** Gives back all lanes of an owner that ends. */
+    void leave(String owner) throws SQLException;
+
+    /**
+     * The result of a renewal.
+     *
+     * @param held the epoch of each lane that the owner holds
+     * @param owners how many owners are alive, including this one
+     */
+    record Renewal(Map<Integer, Long> held, int owners) {
+
+        public Renewal {
+            held = Map.copyOf(held);
+        }
+    }
+
+    /** A renewal, and the number of lanes that its owner should hold. */
+    record Share(Renewal renewal, int lanes) {}
+}

@@ -1,0 +1,26 @@
+package dev.tidings.internal.store;
+
+import dev.tidings.Trouble;
+import java.time.Duration;
+import java.util.List;
+
+/** The troubles that a store shows, and the notes of instances about their own. Thread-safe. */
+public interface TroubleRecords {
+
+    /**
+     * Returns the troubles of the stored work, without the notes. Its cost is bounded: it counts at most
+     * {@value Attention#BOUND} of a kind for each name.
+     *
+     * @throws dev.tidings.UnavailableException if the database does not answer
+     */
+    List<Trouble> find();
+
+    /**
+     * Replaces the note of an instance, for operators' tools. Commits by itself.
+     *
+     * @param troubles empty deletes the note
+     * @param validity the note no longer counts after this time
+     * @throws dev.tidings.UnavailableException if the database does not answer
+     */
+    void note(String instance, List<Trouble> troubles, Duration validity);
+}
