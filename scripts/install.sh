@@ -26,8 +26,8 @@ install_all() {
     quick_maven install -T 2 -Prelease -pl "$(paths_of "bom,$LIBRARIES,cli")" -am install
     say "installed after $SECONDS s. Add the library to your project: docs/guide/getting-started.md"
     install_tool "$(absolute "${TIDINGS_TOOL_PREFIX:-${HOME:-}/.local}")"
-    if [ "${callers_java:-0}" -lt 21 ]; then
-        say "Your Maven runs on Java ${callers_java:-?}. Tidings needs 21 or newer: export JAVA_HOME=$JAVA_HOME"
+    if [ "${callers_java:-0}" -lt 25 ]; then
+        say "Your Maven runs on Java ${callers_java:-?}. Tidings needs 25 or newer: export JAVA_HOME=$JAVA_HOME"
     fi
 }
 

@@ -91,8 +91,11 @@ provide_chromium() {
         { grep -qs '^ID=debian' /etc/os-release && install_packages chromium chromium-driver; }
 }
 
+# Debian's Node.js is too old, so this installs none.
 provide_nodejs() {
-    { command -v node && command -v npm; } >/dev/null || install_packages nodejs npm
+    local node
+    node=$(node_major)
+    [ "${node:-0}" -ge 26 ]
 }
 
 # Installs a program from conda-forge into .tidings, and puts it on the PATH. Arguments: its name, package and version.

@@ -5,7 +5,7 @@ help_site() {
     cat <<EOF
 Usage: ./tidings site [--serve]
 
-Builds the manual and the Javadoc into site/target/html, and checks all links. Needs Node.js 20.19 or newer.
+Builds the manual and the Javadoc into site/target/html, and checks all links. Needs Node.js 26 or newer.
 
   --serve             then serves the site at http://127.0.0.1:4173
   TIDINGS_SITE_BASE   the path below which you will publish the site, such as /tidings
@@ -18,7 +18,9 @@ build_site() {
     --serve) unset TIDINGS_SITE_BASE ;;
     *) say "Unknown option: $*" "$(help_site)" && exit 2 ;;
     esac
-    command -v npm >/dev/null || fail "the site needs Node.js 20.19 or newer: put node and npm on the PATH."
+    local node
+    node=$(node_major)
+    [ "${node:-0}" -ge 26 ] || fail "the site needs Node.js 26 or newer${node:+ (found: $node)}: put node and npm on the PATH."
     find_maven
     cd "$ROOT/site" || exit
     say "building the Javadoc …"

@@ -29,7 +29,7 @@ Maven packages the modules, and then tests them side by side. It gets your optio
 Tests start private servers. If they are missing and this user may install packages, it installs Debian's
 rabbitmq-server and pgbouncer, on Debian 12 postgresql-15, and for later tiers or -Dtest Prometheus, nginx and Chromium,
 without starting them as system services. On a terminal, it asks before it uses sudo. The Kotlin example needs Gradle 9
-or newer on the PATH, or micromamba, which installs it into .tidings. The group nodejs needs Node.js and npm. If
+or newer on the PATH, or micromamba, which installs it into .tidings. The group nodejs needs Node.js 26 and npm. If
 something is missing, the command says which tests it left out.
 
   TIDINGS_RABBITMQ_HOME   use this RabbitMQ: a directory with sbin/rabbitmq-server. Put its Erlang on the PATH
@@ -154,7 +154,7 @@ provide_servers() {
         leave_out Chromium "put chromium and chromedriver on the PATH" chromium
     ! tier_is release-examples || provide_gradle ||
         leave_out Gradle "put gradle (9 or newer) or micromamba on the PATH" gradle
-    ! tier_is release-nodejs || provide_nodejs || leave_out Node.js "put node and npm on the PATH" nodejs
+    ! tier_is release-nodejs || provide_nodejs || leave_out Node.js "put node (26 or newer) and npm on the PATH" nodejs
     provide_rabbitmq || leave_out RabbitMQ "set TIDINGS_RABBITMQ_HOME or install Debian's rabbitmq-server" rabbitmq
     provide_postgresql_15 || leave_out "PostgreSQL 15" "install Debian's postgresql-15" pgbench
     provide_pgbouncer || leave_out PgBouncer "install Debian's pgbouncer"

@@ -33,10 +33,10 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - name: Install git and Maven
+      - name: Install git
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl git gnupg maven procps
+          apt-get install -y --no-install-recommends ca-certificates curl git gnupg procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -47,6 +47,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: ./.github/actions/maven
       # In a container, the cache of setup-java looks in HOME, which is not the home of Maven's user.
       - uses: actions/cache@v5
         with:
@@ -60,6 +61,11 @@ jobs:
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      # For the example beside Node.js.
+      - if: contains(matrix.command, '--release')
+        uses: actions/setup-node@v5
+        with:
+          node-version: 26
       # For the Kotlin example.
       - if: contains(matrix.command, '--release')
         uses: gradle/actions/setup-gradle@v4

@@ -29,10 +29,10 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - name: Install git, GnuPG and Maven
+      - name: Install git and GnuPG
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl git gnupg maven procps
+          apt-get install -y --no-install-recommends ca-certificates curl git gnupg procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -43,9 +43,10 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: ./.github/actions/maven
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       # For actionlint, Gradle and the newest RabbitMQ.
       - uses: mamba-org/setup-micromamba@v2
         with:

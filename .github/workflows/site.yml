@@ -24,9 +24,10 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/maven
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - id: pages
         if: github.event_name == 'workflow_dispatch'
         uses: actions/configure-pages@v5

@@ -12,7 +12,7 @@
   <version>1.0</version>
 
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
     <avro.version>1.12.2</avro.version>
     <protoc.version>4.36.2</protoc.version>
   </properties>

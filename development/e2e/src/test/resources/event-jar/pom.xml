@@ -20,7 +20,7 @@
 
   <!-- EventJarTest sets tidings.version. -->
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
     <kotlin.version>2.3.21</kotlin.version>
     <lombok.version>1.18.48</lombok.version>
     <spring-cloud-stream.version>5.0.5</spring-cloud-stream.version>

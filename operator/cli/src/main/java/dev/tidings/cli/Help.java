@@ -35,7 +35,7 @@ final class Help {
         });
         addFooter(
                 tool,
-                "  TIDINGS_JAVA_HOME      a JDK of 21 or newer. Default: JAVA_HOME, else the newest JDK found",
+                "  TIDINGS_JAVA_HOME      a JDK of 25 or newer. Default: JAVA_HOME, else the newest JDK found",
                 "  TIDINGS_JAVA_OPTIONS   more JVM options for all verbs except test, for example -Xmx2g",
                 "",
                 "If no variable names a broker or a database, the verbs use those of ./tidings demo while it runs.");

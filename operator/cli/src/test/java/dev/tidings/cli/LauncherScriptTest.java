@@ -134,10 +134,26 @@ class LauncherScriptTest {
         assertThat(checkout.run(1, "doctor")).contains("TIDINGS_JAVA_HOME=");
     }
 
+    @Test
+    void an_older_jdk_is_refused_with_the_needed_version() throws Exception {
+        useJavaThatPrintsItsArguments();
+        checkout.write("caller/jdk/release", "JAVA_VERSION=\"24.0.2\"\n");
+
+        assertThat(checkout.run(1, "doctor")).contains("not a JDK of 25 or newer (it is 24)");
+    }
+
+    @Test
+    void an_older_node_is_refused_with_the_needed_version() throws Exception {
+        checkout.write("bin/node", "#!/bin/sh\necho v24.1.0");
+        checkout.write("bin/npm", "");
+
+        assertThat(checkout.run(1, "site")).contains("needs Node.js 26 or newer (found: 24)");
+    }
+
     private void useJavaThatPrintsItsArguments() throws Exception {
         checkout.write("caller/jdk/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"");
         checkout.write("caller/jdk/bin/javac", "");
-        checkout.write("caller/jdk/release", "JAVA_VERSION=\"21.0.1\"\n");
+        checkout.write("caller/jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
         checkout.environment.put("TIDINGS_JAVA_HOME", "jdk");
     }
 }

@@ -122,7 +122,7 @@ class PackagedToolIT {
         var ended = shell("JAVA_HOME=nowhere tool/bin/tidings --version");
 
         assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.output()).contains("nowhere/bin/java was not found", "Java 21 or newer");
+        assertThat(ended.output()).contains("nowhere/bin/java was not found", "Java 25 or newer");
     }
 
     private Ended shell(String script) throws Exception {

@@ -79,7 +79,7 @@ record SmallProject(@Nullable String boot, List<String> modules, List<String> ot
         var directory = reactor.directoryOf(name());
         var classes = Files.createDirectories(directory.resolve("classes"));
         var classPath = new ArrayList<>(reactor.classPathOf(name()));
-        Tools.compile(List.of(SOURCES.resolve(program + ".java")), classPath, classes, "--release", "21");
+        Tools.compile(List.of(SOURCES.resolve(program + ".java")), classPath, classes, "--release", "25");
         classPath.add(classes.toString());
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

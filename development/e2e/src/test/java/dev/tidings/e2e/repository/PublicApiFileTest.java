@@ -57,7 +57,7 @@ class PublicApiFileTest {
                 .map(Type::getTypeName)
                 .filter(parent -> !parent.startsWith("java.lang."))
                 .toList();
-        // Newer JDKs print these modifiers, and JDK 21 does not.
+        // The files name only "sealed", and name it last.
         var declared = type.toGenericString().replaceFirst("(non-)?sealed ", "");
         if (type.isSealed()) declared = declared.replaceFirst("(class|interface|enum) ", "sealed $0");
         return declared + (parents.isEmpty() ? "" : " : " + String.join(", ", parents));

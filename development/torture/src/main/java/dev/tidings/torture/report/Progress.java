@@ -9,9 +9,6 @@ import java.util.Map;
  */
 public final class Progress {
 
-    /** Set by the launcher, because a JDK before version 22 cannot detect a terminal. */
-    private static final String TERMINAL = "tidings.terminal";
-
     private static final int WIDTH = 20;
     private static final long PLAIN_EVERY_NANOS = 10_000_000_000L;
     private static final String ERASE = "\r\u001b[2K";
@@ -39,7 +36,8 @@ public final class Progress {
 
     /** Uses the terminal of this process, if there is one. */
     public static Progress here(PrintStream out) {
-        boolean terminal = Boolean.getBoolean(TERMINAL);
+        var console = System.console();
+        boolean terminal = console != null && console.isTerminal();
         return new Progress(out, terminal, terminal && System.getenv("NO_COLOR") == null);
     }
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
  * same schedule.
  *
  * <p>Run the matrix with {@link #check}, or as a JUnit extension with one test per schedule, see {@link CrashMatrix}.
- * Immutable: each setting returns a new object. Needs JDK 24 or newer and {@code --add-opens
+ * Immutable: each setting returns a new object. Needs {@code --add-opens
  * java.base/java.lang=ALL-UNNAMED}.
  *
  * <p>Turn off the logger {@code dev.tidings} in these tests. Thousands of schedules log a lot. A wait for the log's

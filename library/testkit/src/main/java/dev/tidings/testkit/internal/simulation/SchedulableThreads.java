@@ -6,13 +6,12 @@ import java.util.concurrent.Executor;
 
 /**
  * Virtual threads that run on a given executor, as do the threads that they start. The JDK does not export this feature
- * (java.lang.ThreadBuilders, JDK 21 to 25).
+ * (java.lang.ThreadBuilders).
  */
 final class SchedulableThreads {
 
     private static final String REMEDY =
-            "Start the JVM with --add-opens java.base/java.lang=ALL-UNNAMED, on a JDK of 24 or"
-                    + " newer (with Maven: the argLine of Surefire).";
+            "Start the JVM with --add-opens java.base/java.lang=ALL-UNNAMED (with Maven: the argLine of Surefire).";
 
     private static final Method NEW_THREAD = method();
 

@@ -10,8 +10,7 @@
  * <p>{@link dev.tidings.testkit.crash.TidingsTest} runs a user's service in this simulation. Its handlers can use a
  * real database, {@linkplain dev.tidings.testkit.crash.Outside outside} the simulation.
  *
- * <p>Needs {@code --add-opens java.base/java.lang=ALL-UNNAMED} and JDK 24 or newer, where a virtual thread releases its
- * carrier while it waits for a monitor.
+ * <p>Needs {@code --add-opens java.base/java.lang=ALL-UNNAMED}.
  */
 @NullMarked
 package dev.tidings.testkit.internal.simulation;
