@@ -9,7 +9,6 @@ import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.store.Announcements;
 import dev.tidings.internal.store.Answers;
-import dev.tidings.internal.store.Attention;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.internal.store.Inbox;
@@ -50,7 +49,6 @@ import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sequences;
-import dev.tidings.postgres.internal.monitoring.PostgresAttention;
 import dev.tidings.postgres.internal.monitoring.PostgresBacklogs;
 import dev.tidings.postgres.internal.monitoring.PostgresTrends;
 import dev.tidings.postgres.internal.monitoring.PostgresTroubles;
@@ -112,7 +110,6 @@ public final class PostgresStore implements Store {
     private final MessageHistory history;
     private final OutboxView outboxView;
     private final PostgresBacklogs backlogs;
-    private final PostgresAttention attention;
     private final Retention retention;
     private final Recurrences recurrences;
     private final SagaWaits sagaWaits;
@@ -153,7 +150,6 @@ public final class PostgresStore implements Store {
         this.history = new PostgresHistory(database, schema);
         this.outboxView = PostgresOutboxView.ofService(database, schema);
         this.backlogs = new PostgresBacklogs(database, schema);
-        this.attention = new PostgresAttention(database, schema);
         this.retention = new PostgresRetention(database, schema);
         this.sagaWaits = bounded.repeatable(VersionedWaits.class, new PostgresSagaWaits(database, schema));
         this.recurrences = bounded.repeatable(Recurrences.class, new PostgresRecurrences(database, schema));
@@ -309,11 +305,6 @@ public final class PostgresStore implements Store {
     @Override
     public List<Backlog> backlogs() {
         return backlogs.now();
-    }
-
-    @Override
-    public Attention attention() {
-        return attention.now();
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Work that should continue by itself, but does not. Collecting it takes longer if more work waits.
  *
  * @param sagas sagas that have been due for more than a minute
- * @param failing sagas that failed at least {@link dev.tidings.internal.store.Attention#FAILURES} times in a row, by
+ * @param failing sagas that failed at least {@link dev.tidings.internal.store.TroubleRecords#FAILURES} times in a row, by
  *     definition
  * @param scheduled scheduled messages that have been due for more than a minute
  * @param blocked subjects that wait for a dead letter, by queue

@@ -7,7 +7,6 @@ import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.store.Announcements;
-import dev.tidings.internal.store.Attention;
 import dev.tidings.internal.store.MessageHistory;
 import dev.tidings.internal.store.OutboxView;
 import dev.tidings.internal.store.PersonalKeys;
@@ -21,7 +20,6 @@ import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sessions;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
-import dev.tidings.postgres.internal.monitoring.PostgresAttention;
 import dev.tidings.postgres.internal.monitoring.PostgresStandstill;
 import dev.tidings.postgres.internal.monitoring.PostgresStoredVersions;
 import dev.tidings.postgres.internal.monitoring.PostgresUnfinished;
@@ -198,11 +196,6 @@ public final class StoreInspection {
     /** Returns sagas with one of these correlation ids or business keys. Reads the whole table. */
     public List<SagaView> sagasAbout(Collection<String> ids) {
         return new PostgresSagas(database, schema).about(ids);
-    }
-
-    /** Returns the work that waits for a person. */
-    public Attention attention() {
-        return new PostgresAttention(database, schema).now();
     }
 
     /** Returns the work that should continue by itself, but does not. */

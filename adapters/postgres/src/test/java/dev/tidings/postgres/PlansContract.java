@@ -3,8 +3,8 @@ package dev.tidings.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.internal.store.Attention;
 import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.postgres.fixtures.GrownTables;
 import dev.tidings.postgres.fixtures.PageCount;
 import dev.tidings.postgres.fixtures.Statements;
@@ -108,7 +108,6 @@ interface PlansContract {
         var tables = GrownTables.small(pool(), "held");
         var statements = new Statements(pool(), "held").claimingAbove(GrownTables.LAST_ID);
         for (int time = 0; time < 12; time++) {
-            statements.attention();
             statements.backlogs();
             statements.troubles();
             statements.claimNew();
@@ -117,8 +116,6 @@ interface PlansContract {
         tables.grow();
         var pages = new PageCount(pool(), "held");
 
-        long attention =
-                pages.of(() -> assertThat(statements.attention().isNone()).isFalse());
         long backlogs = pages.of(() -> assertThat(statements.backlogs()).isNotEmpty());
         long troubles = pages.of(() -> assertThat(statements.troubles()).isNotEmpty());
         long retry = pages.of(() -> assertThat(statements.failAndHurry()).isEqualTo(1));
@@ -126,12 +123,11 @@ interface PlansContract {
         long claim = pages.of(() ->
                 assertThat(statements.claimNew()).filteredOn(OutboxRecord::held).hasSize(10));
 
-        // Each counted row may be on a page of its own. Attention counts at two places, backlogs at five.
+        // Each counted row may be on a page of its own. Backlogs are counted at five places.
         return Stream.of(
-                readsFewerPages("count rows that need attention", attention, 2 * Attention.BOUND + FEW_PAGES),
                 readsFewerPages("count backlogs", backlogs, 5 * Backlog.BOUND + FEW_PAGES),
                 // It counts at more places, and searches the chain of each subject.
-                readsFewerPages("find troubles", troubles, 15 * Attention.BOUND),
+                readsFewerPages("find troubles", troubles, 15 * TroubleRecords.BOUND),
                 readsFewerPages("retry recent failures", retry, FEW_PAGES),
                 readsFewerPages("claim ten of many due rows", claim, FEW_PAGES));
     }

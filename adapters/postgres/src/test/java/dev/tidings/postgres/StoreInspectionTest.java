@@ -156,8 +156,7 @@ class StoreInspectionTest {
                         store.personalKeys(),
                         store.announcements(),
                         store.pauses(),
-                        store.history(),
-                        store.attention()))
+                        store.history()))
                 .doesNotContainNull();
     }
 
@@ -177,7 +176,7 @@ class StoreInspectionTest {
             statement.execute("lock table %1$s.outbox, %1$s.subscription_pause".formatted(schema.name()));
 
             var questions = List.of(
-                    StoreSteps.meanwhile(store::attention),
+                    StoreSteps.meanwhile(schema.store().troubles()::find),
                     StoreSteps.meanwhile(store.pauses()::list),
                     StoreSteps.meanwhile(schema.store()::backlogs));
 

@@ -8,7 +8,6 @@ import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.store.Announcements;
 import dev.tidings.internal.store.Answers;
-import dev.tidings.internal.store.Attention;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.internal.store.Inbox;
@@ -140,11 +139,6 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
-    public Attention attention() {
-        return store.attention();
-    }
-
-    @Override
     public @Nullable Retention retention() {
         return store.retention();
     }
@@ -170,7 +164,7 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
-    public @Nullable TroubleRecords troubles() {
+    public TroubleRecords troubles() {
         return store.troubles();
     }
 

@@ -213,9 +213,7 @@ final class Housekeeping {
                         parts.relay()::lanes,
                         lookout::all,
                         changes == null ? Set::of : changes::formerQueues));
-        var troubles = store.troubles();
-        if (troubles != null)
-            housekeeper.add("troubles", new TroubleNotes(troubles, instance.source, lookout::own, environment));
+        housekeeper.add("troubles", new TroubleNotes(store.troubles(), instance.source, lookout::own, environment));
         var contracts = instance.blueprint.observers().contracts();
         var format = instance.blueprint.ports().format();
         if (contracts != null)

@@ -7,9 +7,15 @@ import java.util.List;
 /** The troubles that a store shows, and the notes of instances about their own. Thread-safe. */
 public interface TroubleRecords {
 
+    /** A store may stop counting a kind of trouble here, to limit the cost. */
+    int BOUND = 1000;
+
+    /** A saga with fewer failures in a row may still recover by itself. */
+    int FAILURES = 3;
+
     /**
      * Returns the troubles of the stored work, without the notes. Its cost is bounded: it counts at most
-     * {@value Attention#BOUND} of a kind for each name.
+     * {@value #BOUND} of a kind for each name.
      *
      * @throws dev.tidings.UnavailableException if the database does not answer
      */

@@ -51,7 +51,8 @@ public final class Lookout {
         this.broker = broker;
         this.work = work;
         this.environment = environment;
-        this.atStore = store == null ? null : new CachedLook(() -> findIn(store), environment);
+        this.atStore =
+                store == null ? null : new CachedLook(() -> store.troubles().find(), environment);
         this.atQueues = new CachedLook(new QueueTroubles(broker, work.queues(), environment)::find, environment);
     }
 
@@ -109,22 +110,6 @@ public final class Lookout {
                                 && (TroubleKind.QUEUE_PAUSED.is(other)
                                         || TroubleKind.QUEUE_MOVING.is(other)
                                         || TroubleKind.CIRCUIT_BREAKER_OPEN.is(other)));
-    }
-
-    private static List<Trouble> findIn(Store store) {
-        var records = store.troubles();
-        if (records != null) return records.find();
-        var attention = store.attention();
-        var found = new ArrayList<Trouble>();
-        Map.of(
-                        TroubleKind.SAGAS_STUCK, attention.stuckSagas(),
-                        TroubleKind.SAGAS_FAILING, attention.failingSagas(),
-                        TroubleKind.DEAD_LETTERS, attention.deadLetters(),
-                        TroubleKind.ROWS_HELD, attention.heldRows())
-                .forEach((kind, counts) ->
-                        counts.forEach(each -> found.add(kind.at(each.what(), each.count(), each.why()))));
-        found.sort(Comparator.comparing(Trouble::code));
-        return found;
     }
 
     /** Returns the troubles that only this instance knows. Asks no server. */

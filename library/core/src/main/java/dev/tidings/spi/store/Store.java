@@ -7,7 +7,6 @@ import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.store.Announcements;
 import dev.tidings.internal.store.Answers;
-import dev.tidings.internal.store.Attention;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.internal.store.Inbox;
@@ -104,9 +103,6 @@ public interface Store {
      */
     List<Backlog> backlogs();
 
-    /** Returns the work that waits for a person. */
-    Attention attention();
-
     /** Returns the deletion of old sagas, answers and append ids. Default null: the store keeps them. */
     default @Nullable Retention retention() {
         return null;
@@ -130,13 +126,8 @@ public interface Store {
         return null;
     }
 
-    /**
-     * Returns the troubles of the stored work. Default null: health and metrics then know only those of
-     * {@link #attention()}, and instances note nothing.
-     */
-    default @Nullable TroubleRecords troubles() {
-        return null;
-    }
+    /** Returns the troubles of the stored work. */
+    TroubleRecords troubles();
 
     /** Returns the waits of sagas. Default null: the store supports no steps that wait. */
     default @Nullable SagaWaits sagaWaits() {

@@ -1,21 +1,13 @@
 package dev.tidings.testkit.memory;
 
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.summingLong;
-
 import dev.tidings.Pauses;
-import dev.tidings.deadletter.DeadLetterGroup;
 import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
-import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.inbox.MessageIdentity;
 import dev.tidings.internal.store.Announcements;
 import dev.tidings.internal.store.Answers;
-import dev.tidings.internal.store.Attention;
-import dev.tidings.internal.store.Attention.Count;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.internal.store.Inbox;
@@ -27,11 +19,9 @@ import dev.tidings.internal.store.ProjectionLog;
 import dev.tidings.internal.store.Recurrences;
 import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.store.SagaWaits;
+import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.internal.store.Unhandled;
-import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas;
-import dev.tidings.saga.Sagas.SagaFilter;
-import dev.tidings.saga.Sagas.SagaView;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.spi.store.Store;
@@ -41,7 +31,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -224,23 +213,8 @@ public final class InMemoryStore implements Store, StoreFixture {
     }
 
     @Override
-    public Attention attention() {
-        return new Attention(
-                counts(sagas.list(new SagaFilter(null, SagaStatus.STUCK), Integer.MAX_VALUE).stream()
-                        .collect(groupingBy(SagaView::name, counting()))),
-                counts(sagas.list(SagaFilter.ALL, Integer.MAX_VALUE).stream()
-                        .filter(saga -> saga.failing() != null && saga.failing().times() >= Attention.FAILURES)
-                        .collect(groupingBy(SagaView::name, counting()))),
-                counts(deadLetters.groups(UnhandledFilter.ALL).stream()
-                        .collect(groupingBy(DeadLetterGroup::queue, summingLong(DeadLetterGroup::count)))),
-                outboxView.needAttention());
-    }
-
-    private static List<Count> counts(Map<String, Long> counted) {
-        return counted.entrySet().stream()
-                .map(each -> new Count(each.getKey(), "", each.getValue()))
-                .sorted()
-                .toList();
+    public TroubleRecords troubles() {
+        return new MemoryTroubles(sagas, deadLetters, outboxView);
     }
 
     @Override

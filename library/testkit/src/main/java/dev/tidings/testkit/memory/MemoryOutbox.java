@@ -6,7 +6,7 @@ import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Place;
-import dev.tidings.internal.store.Attention;
+import dev.tidings.Trouble;
 import dev.tidings.internal.store.Lane;
 import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxRecord;
@@ -14,6 +14,7 @@ import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.internal.store.OutboxView;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.ReservingOutbox;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.testkit.internal.simulation.Reservable;
 import java.net.URI;
@@ -358,18 +359,14 @@ final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView, Reservabl
                 .map(row -> new MemoryBacklogs.Waiting(Backlog.Place.OUTBOX, "", row.createdAt()));
     }
 
-    /** Counts held and given-up rows, except those that only wait behind others. */
-    List<Attention.Count> needAttention() {
+    /** Returns a trouble for each held or given-up row, except those that only wait behind others. */
+    List<Trouble> troubles() {
         database.lock();
         try {
-            var counted = new HashMap<List<String>, Long>();
-            for (var row : rows.values())
-                if (row.triedAt() != null || row.isGivenUp())
-                    counted.merge(List.of(type(row), requireNonNull(row.hold()).reason()), 1L, Long::sum);
-            return counted.entrySet().stream()
-                    .map(each -> new Attention.Count(
-                            each.getKey().getFirst(), each.getKey().getLast(), each.getValue()))
-                    .sorted()
+            return rows.values().stream()
+                    .filter(row -> row.triedAt() != null || row.isGivenUp())
+                    .map(row -> (row.isGivenUp() ? TroubleKind.ROWS_GIVEN_UP : TroubleKind.ROWS_HELD)
+                            .at(type(row), 1, requireNonNull(row.hold()).reason()))
                     .toList();
         } finally {
             database.unlock();

@@ -1,7 +1,7 @@
 package dev.tidings.operations.doctor;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.store.Attention;
+import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.access.OldTables;
 import dev.tidings.operations.text.Sentences;
@@ -31,7 +31,7 @@ final class SagaVersionsInUse implements Check {
     }
 
     private static Finding missing(Trouble trouble) {
-        var count = (trouble.count() < Attention.BOUND ? "" : "at least ") + trouble.count();
+        var count = (trouble.count() < TroubleRecords.BOUND ? "" : "at least ") + trouble.count();
         return Finding.of(
                         TroubleKind.SAGA_VERSION_MISSING,
                         trouble.name(),

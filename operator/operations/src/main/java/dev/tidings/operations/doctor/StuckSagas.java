@@ -1,6 +1,6 @@
 package dev.tidings.operations.doctor;
 
-import dev.tidings.internal.store.Attention;
+import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.text.Sentences;
 import dev.tidings.operations.text.Tool;
@@ -38,7 +38,8 @@ final class StuckSagas implements Check {
 
     private Finding stuck(Tables.Found saga) {
         var latest = tables.store().sagas().list(new SagaFilter(saga.name(), SagaStatus.STUCK), NAMED);
-        var count = (saga.count() < Attention.BOUND ? "" : "at least ") + Math.min(saga.count(), Attention.BOUND);
+        var count =
+                (saga.count() < TroubleRecords.BOUND ? "" : "at least ") + Math.min(saga.count(), TroubleRecords.BOUND);
         return Finding.of(
                         TroubleKind.SAGAS_STUCK,
                         saga.name(),

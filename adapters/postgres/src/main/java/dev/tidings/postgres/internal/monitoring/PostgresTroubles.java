@@ -1,7 +1,6 @@
 package dev.tidings.postgres.internal.monitoring;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.store.Attention;
 import dev.tidings.internal.store.StoreInstances;
 import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
@@ -83,7 +82,7 @@ public final class PostgresTroubles implements TroubleRecords, StoreInstances {
         return database.ask(connection -> {
             try (var statement = connection.prepareStatement(schema.in(FIND))) {
                 statement.setQueryTimeout(SECONDS);
-                statement.setInt(1, Attention.BOUND);
+                statement.setInt(1, TroubleRecords.BOUND);
                 var all = new ArrayList<Trouble>();
                 try (var rows = statement.executeQuery()) {
                     while (rows.next()) all.add(trouble(rows));

@@ -1,7 +1,7 @@
 package dev.tidings.postgres.internal.saga;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.store.Attention;
+import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.IndexedQuery;
@@ -54,7 +54,7 @@ public final class MissingSagaVersions {
     private static List<Trouble> find(Connection connection, Schema schema) throws SQLException {
         var all = new ArrayList<Trouble>();
         try (var statement = connection.prepareStatement(schema.in(FIND))) {
-            statement.setInt(1, Attention.BOUND);
+            statement.setInt(1, TroubleRecords.BOUND);
             try (var rows = IndexedQuery.rows(statement)) {
                 while (rows.next())
                     all.add(TroubleKind.SAGA_VERSION_MISSING.at(

@@ -176,7 +176,7 @@ public class FailoverTest {
                         (message, tx) -> Mover.effect(tx, message.data().number()));
         try (var mover = new Mover(store, builder -> builder.subscribe(effects))) {
             servers.stopPrimary();
-            await().untilAsserted(() -> assertThat(catchThrowable(store::attention))
+            await().untilAsserted(() -> assertThat(catchThrowable(store.troubles()::find))
                     .hasMessageContaining("standby")
                     .hasMessageContaining("targetServerType=primary"));
             for (long number : numbers(1, 20)) mover.tidings().publisher().publish(new Moved("chair", number));

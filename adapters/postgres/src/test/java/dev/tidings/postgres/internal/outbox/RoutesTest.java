@@ -111,7 +111,7 @@ class RoutesTest {
 
         assertThat(world.texts("select message_id from {schema}.outbox_unrouted"))
                 .containsExactly("2");
-        assertThat(requireNonNull(world.store().troubles()).find())
+        assertThat(world.store().troubles().find())
                 .map(each -> each.code() + " " + each.count())
                 .contains("events-unrouted 2");
     }

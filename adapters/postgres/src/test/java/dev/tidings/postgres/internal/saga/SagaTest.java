@@ -12,7 +12,7 @@ import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.internal.publish.ReturnAddress;
-import dev.tidings.internal.store.Attention;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.postgres.fixtures.OrderServices;
 import dev.tidings.postgres.fixtures.Orders;
 import dev.tidings.postgres.fixtures.Orders.Charge;
@@ -389,10 +389,9 @@ class SagaTest {
 
         await().until(() -> {
             world.execute("update {schema}.saga set due_at = now() where failures < 3");
-            return !world.store().attention().failingSagas().isEmpty();
+            return world.store().troubles().find().contains(TroubleKind.SAGAS_FAILING.at("order", 1, ""));
         });
 
-        assertThat(world.store().attention().failingSagas()).containsExactly(new Attention.Count("order", "", 1));
         assertThat(requireNonNull(OrderServices.saga(orders, "o1").failing()).why())
                 .contains("$.charge");
         world.execute("update {schema}.saga set state = state || '{\"charge\": \"\"}', due_at = now()");

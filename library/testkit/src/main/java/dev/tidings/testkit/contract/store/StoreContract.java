@@ -29,7 +29,7 @@ public interface StoreContract
                 SagaEventsContract,
                 SagaWaitsContract,
                 AnswersContract,
-                AttentionContract,
+                TroublesContract,
                 BacklogsContract,
                 PausesContract,
                 AnnouncementsContract,

@@ -223,7 +223,7 @@ public final class SimulatedStore extends ForwardingStore {
 
     /** Returns null, for the same reason. */
     @Override
-    public @Nullable TroubleRecords troubles() {
+    public TroubleRecords troubles() {
         return null;
     }
 

@@ -11,7 +11,7 @@ import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Tidings;
 import dev.tidings.Trouble;
-import dev.tidings.internal.store.Attention;
+import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spring.internal.properties.Credentials;
 import java.time.Duration;
@@ -140,7 +140,7 @@ public final class TidingsHealth {
     }
 
     private static String number(long count) {
-        return count < Attention.BOUND ? String.valueOf(count) : Attention.BOUND + " or more";
+        return count < TroubleRecords.BOUND ? String.valueOf(count) : TroubleRecords.BOUND + " or more";
     }
 
     private static String seconds(Duration age) {

@@ -13,21 +13,26 @@ import static dev.tidings.testkit.contract.store.UnhandledSteps.ofQueue;
 import static java.util.Comparator.comparingInt;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tidings.internal.store.Attention;
-import dev.tidings.internal.store.Attention.Count;
+import dev.tidings.internal.store.TroubleRecords;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.saga.SagaStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rules for the overview of work that waits for a person. */
-interface AttentionContract {
+/** Rules for the troubles of the stored work. */
+interface TroublesContract {
 
     StoreFixture fixture();
 
-    private Attention attention() throws Exception {
-        return fixture().store().attention();
+    /** Leaves out the lanes, which have no owner unless a test takes them. */
+    private List<String> troubles() {
+        return fixture().store().troubles().find().stream()
+                .filter(each -> !TroubleKind.LANES_OWNERLESS.is(each))
+                .map(each -> String.join(" ", each.code(), each.name(), String.valueOf(each.count()), each.reason())
+                        .strip())
+                .toList();
     }
 
     private UnhandledSteps steps() {
@@ -42,8 +47,7 @@ interface AttentionContract {
         storeSaga(fixture(), "order", SagaStatus.COMPLETED, null);
         steps().store(message("comes back"), failure(LONG));
 
-        assertThat(attention()).isEqualTo(Attention.NONE);
-        assertThat(attention().isNone()).isTrue();
+        assertThat(troubles()).isEmpty();
     }
 
     @Test
@@ -53,8 +57,7 @@ interface AttentionContract {
         storeSaga(fixture(), "order", SagaStatus.STUCK, null);
         storeSaga(fixture(), "order", SagaStatus.RUNNING, null);
 
-        assertThat(attention().stuckSagas()).containsExactly(new Count("order", "", 2), new Count("trip", "", 1));
-        assertThat(attention().isNone()).isFalse();
+        assertThat(troubles()).containsExactly("sagas-stuck order 2", "sagas-stuck trip 1");
     }
 
     @Test
@@ -62,12 +65,12 @@ interface AttentionContract {
         var due = Instant.now().truncatedTo(ChronoUnit.MICROS);
         var broken = storeSaga(fixture(), "order", SagaStatus.RUNNING, due);
         var sagas = fixture().store().sagaStore();
-        for (int time = 1; time < Attention.FAILURES; time++) sagas.putOff(broken, LONG, "no");
-        assertThat(attention()).isEqualTo(Attention.NONE);
+        for (int time = 1; time < TroubleRecords.FAILURES; time++) sagas.putOff(broken, LONG, "no");
+        assertThat(troubles()).isEmpty();
 
         sagas.putOff(broken, LONG, "no");
 
-        assertThat(attention().failingSagas()).containsExactly(new Count("order", "", 1));
+        assertThat(troubles()).containsExactly("sagas-failing order 1");
     }
 
     @Test
@@ -75,11 +78,13 @@ interface AttentionContract {
         steps().die(ofQueue("mails.queue", "ada", "first"));
         steps().die("second", "third");
 
-        assertThat(attention().deadLetters()).containsExactly(new Count(QUEUE, "", 2), new Count("mails.queue", "", 1));
+        assertThat(troubles())
+                .containsExactly(
+                        "dead-letters " + QUEUE + " 2 handler-failed", "dead-letters mails.queue 1 handler-failed");
 
         fixture().store().deadLetters().discard(ALL.queue(QUEUE), "seen to");
 
-        assertThat(attention().deadLetters()).containsExactly(new Count("mails.queue", "", 1));
+        assertThat(troubles()).containsExactly("dead-letters mails.queue 1 handler-failed");
     }
 
     @Test
@@ -91,10 +96,10 @@ interface AttentionContract {
         relay.hold(rows.get(0), LONG, "ACCESS_REFUSED");
         relay.hold(rows.get(1), LONG, "no queue is bound");
 
-        assertThat(attention().heldRows())
+        assertThat(troubles())
                 .containsExactly(
-                        new Count("contract.happened", "ACCESS_REFUSED", 1),
-                        new Count("contract.happened", "no queue is bound", 1));
+                        "rows-held contract.happened 1 ACCESS_REFUSED",
+                        "rows-held contract.happened 1 no queue is bound");
     }
 
     @Test
@@ -111,18 +116,18 @@ interface AttentionContract {
         relay.holdBehind(rows.get(1), rows.get(2));
         relay.giveUp(rows.get(3));
 
-        assertThat(attention().heldRows())
+        assertThat(troubles())
                 .containsExactly(
-                        new Count("contract.happened", "ACCESS_REFUSED", 1),
-                        new Count("contract.happened", "given up", 1));
+                        "rows-given-up contract.happened 1 given up", "rows-held contract.happened 1 ACCESS_REFUSED");
     }
 
     @Test
     default void counting_may_stop_at_the_bound() throws Exception {
-        for (var body : bodies(Attention.BOUND + 1)) steps().die(body);
+        for (var body : bodies(TroubleRecords.BOUND + 1)) steps().die(body);
 
-        assertThat(attention().deadLetters())
+        assertThat(fixture().store().troubles().find())
+                .filteredOn(TroubleKind.DEAD_LETTERS::is)
                 .singleElement()
-                .satisfies(count -> assertThat(count.count()).isGreaterThanOrEqualTo(Attention.BOUND));
+                .satisfies(count -> assertThat(count.count()).isGreaterThanOrEqualTo(TroubleRecords.BOUND));
     }
 }
