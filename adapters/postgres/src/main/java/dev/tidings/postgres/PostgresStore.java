@@ -7,9 +7,29 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
-import dev.tidings.internal.ports.ReservingOutbox;
-import dev.tidings.internal.ports.TimedInbox;
-import dev.tidings.internal.ports.VersionedWaits;
+import dev.tidings.internal.store.Announcements;
+import dev.tidings.internal.store.Answers;
+import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.MessageHistory;
+import dev.tidings.internal.store.OutboxParts;
+import dev.tidings.internal.store.OutboxView;
+import dev.tidings.internal.store.PersonalKeys;
+import dev.tidings.internal.store.ProjectionLog;
+import dev.tidings.internal.store.Recurrences;
+import dev.tidings.internal.store.ReservingOutbox;
+import dev.tidings.internal.store.Retention;
+import dev.tidings.internal.store.Returns;
+import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.SagaWaits;
+import dev.tidings.internal.store.Schedule;
+import dev.tidings.internal.store.ServiceRecords;
+import dev.tidings.internal.store.TimedInbox;
+import dev.tidings.internal.store.TrendRecords;
+import dev.tidings.internal.store.TroubleRecords;
+import dev.tidings.internal.store.Unhandled;
+import dev.tidings.internal.store.VersionedWaits;
 import dev.tidings.internal.transaction.JdbcTransactions;
 import dev.tidings.postgres.internal.due.PostgresDueWork;
 import dev.tidings.postgres.internal.eventstore.PostgresEventLog;
@@ -29,7 +49,6 @@ import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sequences;
-import dev.tidings.postgres.internal.monitoring.PostgresAttention;
 import dev.tidings.postgres.internal.monitoring.PostgresBacklogs;
 import dev.tidings.postgres.internal.monitoring.PostgresTrends;
 import dev.tidings.postgres.internal.monitoring.PostgresTroubles;
@@ -51,29 +70,8 @@ import dev.tidings.postgres.internal.service.PostgresServiceRecords;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.Transactions;
-import dev.tidings.spi.store.Announcements;
-import dev.tidings.spi.store.Answers;
-import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.Backlog;
-import dev.tidings.spi.store.DueWork;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.MessageHistory;
-import dev.tidings.spi.store.OutboxParts;
-import dev.tidings.spi.store.OutboxView;
-import dev.tidings.spi.store.PersonalKeys;
-import dev.tidings.spi.store.ProjectionLog;
-import dev.tidings.spi.store.Recurrences;
-import dev.tidings.spi.store.Retention;
-import dev.tidings.spi.store.Returns;
-import dev.tidings.spi.store.SagaStore;
-import dev.tidings.spi.store.SagaWaits;
-import dev.tidings.spi.store.Schedule;
-import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
-import dev.tidings.spi.store.TrendRecords;
-import dev.tidings.spi.store.TroubleRecords;
-import dev.tidings.spi.store.Unhandled;
 import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -112,7 +110,6 @@ public final class PostgresStore implements Store {
     private final MessageHistory history;
     private final OutboxView outboxView;
     private final PostgresBacklogs backlogs;
-    private final PostgresAttention attention;
     private final Retention retention;
     private final Recurrences recurrences;
     private final SagaWaits sagaWaits;
@@ -153,7 +150,6 @@ public final class PostgresStore implements Store {
         this.history = new PostgresHistory(database, schema);
         this.outboxView = PostgresOutboxView.ofService(database, schema);
         this.backlogs = new PostgresBacklogs(database, schema);
-        this.attention = new PostgresAttention(database, schema);
         this.retention = new PostgresRetention(database, schema);
         this.sagaWaits = bounded.repeatable(VersionedWaits.class, new PostgresSagaWaits(database, schema));
         this.recurrences = bounded.repeatable(Recurrences.class, new PostgresRecurrences(database, schema));
@@ -309,11 +305,6 @@ public final class PostgresStore implements Store {
     @Override
     public List<Backlog> backlogs() {
         return backlogs.now();
-    }
-
-    @Override
-    public Attention attention() {
-        return attention.now();
     }
 
     @Override

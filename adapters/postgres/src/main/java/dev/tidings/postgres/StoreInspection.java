@@ -6,6 +6,10 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
+import dev.tidings.internal.store.Announcements;
+import dev.tidings.internal.store.MessageHistory;
+import dev.tidings.internal.store.OutboxView;
+import dev.tidings.internal.store.PersonalKeys;
 import dev.tidings.postgres.internal.eventstore.PostgresPersonalKeys;
 import dev.tidings.postgres.internal.eventstore.PostgresProjections;
 import dev.tidings.postgres.internal.inbox.PostgresDeadLetters;
@@ -16,7 +20,6 @@ import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sessions;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
-import dev.tidings.postgres.internal.monitoring.PostgresAttention;
 import dev.tidings.postgres.internal.monitoring.PostgresStandstill;
 import dev.tidings.postgres.internal.monitoring.PostgresStoredVersions;
 import dev.tidings.postgres.internal.monitoring.PostgresUnfinished;
@@ -30,11 +33,6 @@ import dev.tidings.postgres.internal.service.PostgresServiceRecords;
 import dev.tidings.saga.Sagas;
 import dev.tidings.saga.Sagas.SagaView;
 import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.spi.store.Announcements;
-import dev.tidings.spi.store.Attention;
-import dev.tidings.spi.store.MessageHistory;
-import dev.tidings.spi.store.OutboxView;
-import dev.tidings.spi.store.PersonalKeys;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -198,11 +196,6 @@ public final class StoreInspection {
     /** Returns sagas with one of these correlation ids or business keys. Reads the whole table. */
     public List<SagaView> sagasAbout(Collection<String> ids) {
         return new PostgresSagas(database, schema).about(ids);
-    }
-
-    /** Returns the work that waits for a person. */
-    public Attention attention() {
-        return new PostgresAttention(database, schema).now();
     }
 
     /** Returns the work that should continue by itself, but does not. */

@@ -6,29 +6,28 @@ import dev.tidings.Pauses;
 import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
+import dev.tidings.internal.store.Announcements;
+import dev.tidings.internal.store.Answers;
+import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.MessageHistory;
+import dev.tidings.internal.store.OutboxParts;
+import dev.tidings.internal.store.OutboxView;
+import dev.tidings.internal.store.PersonalKeys;
+import dev.tidings.internal.store.ProjectionLog;
+import dev.tidings.internal.store.Recurrences;
+import dev.tidings.internal.store.Retention;
+import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.SagaWaits;
+import dev.tidings.internal.store.ServiceRecords;
+import dev.tidings.internal.store.TrendRecords;
+import dev.tidings.internal.store.TroubleRecords;
+import dev.tidings.internal.store.Unhandled;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Transactions;
-import dev.tidings.spi.store.Announcements;
-import dev.tidings.spi.store.Answers;
-import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.Backlog;
-import dev.tidings.spi.store.DueWork;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.MessageHistory;
-import dev.tidings.spi.store.OutboxParts;
-import dev.tidings.spi.store.OutboxView;
-import dev.tidings.spi.store.PersonalKeys;
-import dev.tidings.spi.store.ProjectionLog;
-import dev.tidings.spi.store.Recurrences;
-import dev.tidings.spi.store.Retention;
-import dev.tidings.spi.store.SagaStore;
-import dev.tidings.spi.store.SagaWaits;
-import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
-import dev.tidings.spi.store.TrendRecords;
-import dev.tidings.spi.store.TroubleRecords;
-import dev.tidings.spi.store.Unhandled;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -140,11 +139,6 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
-    public Attention attention() {
-        return store.attention();
-    }
-
-    @Override
     public @Nullable Retention retention() {
         return store.retention();
     }
@@ -170,7 +164,7 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
-    public @Nullable TroubleRecords troubles() {
+    public TroubleRecords troubles() {
         return store.troubles();
     }
 

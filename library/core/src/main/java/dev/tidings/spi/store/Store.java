@@ -5,6 +5,24 @@ import dev.tidings.Pauses;
 import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
+import dev.tidings.internal.store.Announcements;
+import dev.tidings.internal.store.Answers;
+import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.MessageHistory;
+import dev.tidings.internal.store.OutboxParts;
+import dev.tidings.internal.store.OutboxView;
+import dev.tidings.internal.store.PersonalKeys;
+import dev.tidings.internal.store.ProjectionLog;
+import dev.tidings.internal.store.Recurrences;
+import dev.tidings.internal.store.Retention;
+import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.SagaWaits;
+import dev.tidings.internal.store.ServiceRecords;
+import dev.tidings.internal.store.TrendRecords;
+import dev.tidings.internal.store.TroubleRecords;
+import dev.tidings.internal.store.Unhandled;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Transactions;
 import java.util.List;
@@ -85,9 +103,6 @@ public interface Store {
      */
     List<Backlog> backlogs();
 
-    /** Returns the work that waits for a person. */
-    Attention attention();
-
     /** Returns the deletion of old sagas, answers and append ids. Default null: the store keeps them. */
     default @Nullable Retention retention() {
         return null;
@@ -111,13 +126,8 @@ public interface Store {
         return null;
     }
 
-    /**
-     * Returns the troubles of the stored work. Default null: health and metrics then know only those of
-     * {@link #attention()}, and instances note nothing.
-     */
-    default @Nullable TroubleRecords troubles() {
-        return null;
-    }
+    /** Returns the troubles of the stored work. */
+    TroubleRecords troubles();
 
     /** Returns the waits of sagas. Default null: the store supports no steps that wait. */
     default @Nullable SagaWaits sagaWaits() {

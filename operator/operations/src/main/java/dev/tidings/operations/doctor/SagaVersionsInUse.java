@@ -1,11 +1,11 @@
 package dev.tidings.operations.doctor;
 
 import dev.tidings.Trouble;
+import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.access.OldTables;
 import dev.tidings.operations.text.Sentences;
 import dev.tidings.postgres.StoreInspection;
-import dev.tidings.spi.store.Attention;
 import java.util.List;
 
 /** Check that a running instance has each version with open sagas. */
@@ -31,7 +31,7 @@ final class SagaVersionsInUse implements Check {
     }
 
     private static Finding missing(Trouble trouble) {
-        var count = (trouble.count() < Attention.BOUND ? "" : "at least ") + trouble.count();
+        var count = (trouble.count() < TroubleRecords.BOUND ? "" : "at least ") + trouble.count();
         return Finding.of(
                         TroubleKind.SAGA_VERSION_MISSING,
                         trouble.name(),

@@ -1,34 +1,34 @@
 package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.Pauses;
-import dev.tidings.internal.ports.Reservation;
-import dev.tidings.internal.ports.ReservingOutbox;
+import dev.tidings.internal.store.Answers;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.store.Lanes;
+import dev.tidings.internal.store.Outbox;
+import dev.tidings.internal.store.OutboxParts;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.OutboxRecords;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.ProjectionLog;
+import dev.tidings.internal.store.Recurrences;
+import dev.tidings.internal.store.Reservation;
+import dev.tidings.internal.store.ReservingOutbox;
+import dev.tidings.internal.store.Returns;
+import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.SagaWaits;
+import dev.tidings.internal.store.Schedule;
+import dev.tidings.internal.store.ServiceRecords;
+import dev.tidings.internal.store.TrendRecords;
+import dev.tidings.internal.store.TroubleRecords;
+import dev.tidings.internal.store.Unhandled;
+import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.Transactions;
-import dev.tidings.spi.store.Answers;
-import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.DueWork;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
-import dev.tidings.spi.store.Lanes;
-import dev.tidings.spi.store.Outbox;
-import dev.tidings.spi.store.OutboxParts;
-import dev.tidings.spi.store.OutboxRecord;
-import dev.tidings.spi.store.OutboxRecords;
-import dev.tidings.spi.store.PendingMessage;
-import dev.tidings.spi.store.ProjectionLog;
-import dev.tidings.spi.store.Recurrences;
-import dev.tidings.spi.store.Returns;
-import dev.tidings.spi.store.SagaStore;
-import dev.tidings.spi.store.SagaWaits;
-import dev.tidings.spi.store.Schedule;
-import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
-import dev.tidings.spi.store.TrendRecords;
-import dev.tidings.spi.store.TroubleRecords;
-import dev.tidings.spi.store.Unhandled;
-import dev.tidings.spi.store.UnhandledMessages;
 import dev.tidings.testkit.ForwardingStore;
 import dev.tidings.testkit.internal.simulation.PortCalls.Call;
 import dev.tidings.testkit.internal.simulation.PortCalls.Mishaps;
@@ -223,7 +223,7 @@ public final class SimulatedStore extends ForwardingStore {
 
     /** Returns null, for the same reason. */
     @Override
-    public @Nullable TroubleRecords troubles() {
+    public TroubleRecords troubles() {
         return null;
     }
 
