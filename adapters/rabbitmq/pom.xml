@@ -84,31 +84,8 @@
                 <additionalClasspathDependency>
                   <groupId>com.rabbitmq</groupId>
                   <artifactId>amqp-client</artifactId>
-                  <version>5.30.0</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- A version whose internal classes Tidings must leave alone. -->
-            <id>untested-client</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <test>OlderClientTest</test>
-              <!-- Surefire skips an execution that differs only in its dependencies. -->
-              <reportNameSuffix>untested-client</reportNameSuffix>
-              <!-- A selection by tags may exclude it. -->
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <classpathDependencyExcludes>
-                <classpathDependencyExclude>com.rabbitmq:amqp-client</classpathDependencyExclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>com.rabbitmq</groupId>
-                  <artifactId>amqp-client</artifactId>
-                  <version>5.32.0</version>
+                  <!-- Not the latest, but that of Spring Boot 3.5. -->
+                  <version>5.25.0</version>
                 </additionalClasspathDependency>
               </additionalClasspathDependencies>
             </configuration>

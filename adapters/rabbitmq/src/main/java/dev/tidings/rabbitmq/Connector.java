@@ -2,15 +2,14 @@ package dev.tidings.rabbitmq;
 
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
-import com.rabbitmq.client.SocketConfigurator;
-import com.rabbitmq.client.SocketConfigurators;
+import com.rabbitmq.client.impl.AMQConnection;
 import java.io.IOException;
-import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,11 +20,14 @@ final class Connector {
 
     private static final Logger log = LoggerFactory.getLogger(Connector.class);
 
+    /** Bytes for the headers that a broker adds to a message, such as {@code x-delivery-count}. */
+    private static final int ADDED_BY_BROKER = 1 << 20;
+
     private final RabbitAddress address;
     private final @Nullable SSLContext sslContext;
     private final Rotation rotation;
     private final String name;
-    private volatile @Nullable Socket socket;
+    private volatile @Nullable BrokerSocket socket;
 
     /** The host of the last attempt. The first is random, so that many instances spread over a cluster. */
     private volatile int tried;
@@ -60,7 +62,8 @@ final class Connector {
                 var opened =
                         factory.newConnection(executor, List.of(address.hosts().get(tried)), name);
                 var its = socket;
-                if (its != null && ClientVersion.IN_USE == ClientVersion.UNTESTED) PlainSocket.note(opened, its);
+                if (its != null) its.belongsTo(opened);
+                acceptLargerFrames(opened);
                 return opened;
             } catch (IOException | TimeoutException e) {
                 log.debug("{}: cannot connect: {} at {}", name, Reason.of(e), host());
@@ -73,6 +76,20 @@ final class Connector {
             case IOException io -> throw io;
             case TimeoutException slow -> throw slow;
             case null, default -> throw new IOException("closed");
+        }
+    }
+
+    /**
+     * A broker cannot split the headers of a message, so its own headers may exceed the agreed size of a frame. The
+     * client would close the connection at each delivery of that message. Its API has no setting for this limit.
+     */
+    private static void acceptLargerFrames(Connection connection) {
+        int agreed = connection.getFrameMax();
+        try {
+            if (agreed > 0 && connection instanceof AMQConnection known)
+                known.getFrameHandler().setFrameMax(Math.clamp((long) agreed + ADDED_BY_BROKER, 0, Integer.MAX_VALUE));
+        } catch (LinkageError e) {
+            // The clients of Spring Boot 3.5 to 4.1 have neither the method nor the limit.
         }
     }
 
@@ -91,7 +108,7 @@ final class Connector {
     /** Closes the socket of the last connection. Only this frees a thread that hangs in a write. */
     void cut() {
         var last = socket;
-        if (last != null) new PlainSocket(last).cut();
+        if (last != null) last.cut();
     }
 
     String vhost() {
@@ -109,15 +126,11 @@ final class Connector {
         return address.toString();
     }
 
-    /**
-     * @param opened called with each socket before it connects; it comes first, because hostname verification is added
-     *     to it
-     */
+    /** @param opened called with each socket before it connects */
     private static ConnectionFactory factory(
-            RabbitAddress address, @Nullable SSLContext sslContext, SocketConfigurator opened) {
-        var factory = ClientVersion.IN_USE.factory();
-        factory.setSocketConfigurator(SocketConfigurators.defaultConfigurator().andThen(opened));
-        address.configure(factory, sslContext);
+            RabbitAddress address, @Nullable SSLContext sslContext, Consumer<BrokerSocket> opened) {
+        var factory = address.configure(new ConnectionFactory(), sslContext);
+        BrokerSocket.install(factory, opened);
         factory.setAutomaticRecoveryEnabled(false);
         factory.setTopologyRecoveryEnabled(false);
         factory.setExceptionHandler(new ClientFaults());

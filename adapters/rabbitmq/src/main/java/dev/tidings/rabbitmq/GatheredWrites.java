@@ -1,53 +1,31 @@
 package dev.tidings.rabbitmq;
 
-import com.rabbitmq.client.WriteListener;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.net.Socket;
+import java.io.OutputStream;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The client's socket with {@link Gathering}. */
-final class GatheredWrites extends ReadableHeaders {
-
-    /**
-     * The limit until client and broker have agreed on one, as in the client itself: the other side may not be a
-     * broker.
-     */
-    private static final int FIRST_FRAME_MAX = 8_192;
-
-    /** Bytes for the headers that a broker adds to a message, such as {@code x-delivery-count}. */
-    private static final int ADDED_BY_BROKER = 1 << 20;
+/** The bytes to the broker. It skips the client's flushes during a {@link Gathering}. Thread-safe. */
+final class GatheredWrites extends BufferedOutputStream {
 
     private final AtomicInteger gathering = new AtomicInteger();
 
-    GatheredWrites(Socket socket) throws IOException {
-        super(socket, FIRST_FRAME_MAX);
+    GatheredWrites(OutputStream socket) {
+        super(socket);
     }
 
-    /**
-     * Accepts larger frames than agreed. A broker cannot split the headers of a message, so its own headers may exceed
-     * the limit. The client would close the connection at each delivery of that message.
-     *
-     * @param agreed bytes of a frame; 0 for no limit
-     */
-    @Override
-    public void setFrameMax(int agreed) {
-        super.setFrameMax(agreed == 0 ? 0 : Math.clamp((long) agreed + ADDED_BY_BROKER, 0, Integer.MAX_VALUE));
-    }
-
-    @Override
-    public void gather() {
+    void gather() {
         gathering.incrementAndGet();
     }
 
-    @Override
-    public void release() throws IOException {
+    void release() throws IOException {
         gathering.decrementAndGet();
         // Always flushes: the buffer may hold frames whose own flush was skipped. Later frames flush by themselves.
-        super.flush(null);
+        super.flush();
     }
 
     @Override
-    public void flush(WriteListener listener) throws IOException {
-        if (gathering.get() == 0) super.flush(listener);
+    public void flush() throws IOException {
+        if (gathering.get() == 0) super.flush();
     }
 }

@@ -22,9 +22,7 @@ interface Gathering {
     };
 
     static Gathering of(Connection connection) {
-        return ClientVersion.IN_USE == ClientVersion.UNTESTED
-                ? PlainSocket.of(connection)
-                : KnownClientFactory.socketOf(connection);
+        return BrokerSocket.of(connection);
     }
 
     /**

@@ -60,7 +60,7 @@ final class OversizedBodies {
     }
 
     /** Skips a frame of a body. Returns the stand-in after the last one, and null before. */
-    byte @Nullable [] skip(int channel, int bytes) {
+    byte @Nullable [] skip(int channel, long bytes) {
         var body = byChannel.get(channel);
         if (body == null) return null;
         body.read += bytes;

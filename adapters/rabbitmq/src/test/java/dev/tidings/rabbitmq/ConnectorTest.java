@@ -50,9 +50,9 @@ class ConnectorTest {
     }
 
     @Test
-    void a_connection_of_this_client_gathers_its_writes() throws Exception {
+    void a_connection_gathers_its_writes() throws Exception {
         try (var connection = connector("amqp://" + broker).connect(() -> false)) {
-            assertThat(Gathering.of(connection)).isInstanceOf(GatheredWrites.class);
+            assertThat(Gathering.of(connection)).isInstanceOf(BrokerSocket.class);
         }
     }
 

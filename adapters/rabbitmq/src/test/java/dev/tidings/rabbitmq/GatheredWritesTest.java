@@ -1,31 +1,43 @@
 package dev.tidings.rabbitmq;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rabbitmq.client.AMQP;
-import com.rabbitmq.client.MalformedFrameException;
-import java.io.DataOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
 class GatheredWritesTest {
 
-    @Test
-    void a_frame_far_above_the_agreed_size_is_refused() throws IOException {
-        try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var socket = new Socket(server.getInetAddress(), server.getLocalPort())) {
-            var frames = new GatheredWrites(socket);
-            frames.setFrameMax(4_096);
-            try (var broker = new DataOutputStream(server.accept().getOutputStream())) {
-                broker.writeByte(AMQP.FRAME_HEADER);
-                broker.writeShort(1);
-                broker.writeInt(2 << 20);
-            }
+    private final ByteArrayOutputStream socket = new ByteArrayOutputStream();
+    private final GatheredWrites writes = new GatheredWrites(socket);
 
-            assertThatThrownBy(frames::readFrame).isInstanceOf(MalformedFrameException.class);
-        }
+    @Test
+    void flushes_wait_for_the_release_and_later_ones_do_not() throws IOException {
+        writes.gather();
+        send(1);
+        send(2);
+        assertThat(socket.size()).isZero();
+
+        writes.release();
+        assertThat(socket.toByteArray()).containsExactly(1, 2);
+
+        send(3);
+        assertThat(socket.toByteArray()).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void a_release_sends_although_another_thread_still_gathers() throws IOException {
+        writes.gather();
+        writes.gather();
+        send(1);
+
+        writes.release();
+
+        assertThat(socket.toByteArray()).containsExactly(1);
+    }
+
+    private void send(int value) throws IOException {
+        writes.write(value);
+        writes.flush();
     }
 }

@@ -59,6 +59,7 @@ class HalfOpenChannelsTest {
         return switch (method) {
             case "createChannel" -> standIn(Channel.class, failing);
             case "getConnection" -> connection(failing);
+            case "hashCode" -> 0;
             case "isOpen" -> true;
             default -> null;
         };

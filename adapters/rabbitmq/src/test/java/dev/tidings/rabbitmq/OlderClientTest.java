@@ -14,10 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The POM runs this test twice more: with the version of the client that Spring Boot's parent chooses, and with one
- * that Tidings does not know.
- */
+/** The POM runs this test once more, with the version of the client that the oldest Spring Boot chooses. */
 @Tag("release-versions")
 class OlderClientTest {
 

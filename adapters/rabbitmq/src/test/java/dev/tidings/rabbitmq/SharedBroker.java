@@ -1,6 +1,7 @@
 package dev.tidings.rabbitmq;
 
 import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
 import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.io.IOException;
@@ -41,7 +42,7 @@ final class SharedBroker {
 
     /** Opens a connection without a supervisor. The caller closes it. */
     static Connection connect() throws IOException, TimeoutException {
-        var factory = ClientVersion.IN_USE.factory();
+        var factory = new ConnectionFactory();
         factory.setPort(started().port());
         factory.setAutomaticRecoveryEnabled(false);
         return factory.newConnection();

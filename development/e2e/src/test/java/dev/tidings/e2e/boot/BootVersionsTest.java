@@ -115,8 +115,7 @@ class BootVersionsTest {
             theMigrationsOfTheApplicationRanFirstInTheirOwnSchema(database);
             assertThat(application.log())
                     .contains("v" + boot.version(), "The database refuses the login", "In a test: [Sent[number=-1]]")
-                    .containsSubsequence("user or password refused", "With connection details: Connected")
-                    .doesNotContain("is not tested with this Tidings");
+                    .containsSubsequence("user or password refused", "With connection details: Connected");
         }
     }
 
@@ -143,7 +142,7 @@ class BootVersionsTest {
         assertThat(texts(database, "select item from placed_order")).containsExactly("book");
     }
 
-    /** The copy has a header that is too deep for the client, so it also tests Tidings' use of that client's internals. */
+    /** The copy has a header that is too deep for the client, so it also tests Tidings' guard with that client. */
     private static void aDuplicateTakesEffectOnce(JdbcClient database, Channel channel) throws Exception {
         var original = await().until(() -> channel.basicGet(WITNESS, true), Objects::nonNull);
         Map<String, Object> headers = Map.of("end", "here");
