@@ -17,14 +17,13 @@
     <maven.test.additionalClasspath>${project.basedir}/../operator/cli/target/classes</maven.test.additionalClasspath>
     <!-- The testkit's simulation needs these. -->
     <tests.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</tests.jvm>
-    <springdoc.version>3.1.1</springdoc.version>
-    <jackson-2.version>2.22.0</jackson-2.version>
+    <springdoc.version>3.4.0</springdoc.version>
     <tests.priority>1</tests.priority>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- These override Spring Boot's older versions. Keep both generations of Jackson in step. -->
+      <!-- These override Spring Boot's older versions. -->
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
@@ -40,9 +39,9 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
-        <artifactId>jackson-bom</artifactId>
-        <version>${jackson-2.version}</version>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -297,7 +296,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
         </executions>

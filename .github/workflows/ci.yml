@@ -38,18 +38,18 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates curl git gnupg procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The rehearsal of an upgrade builds earlier releases.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
       - uses: ./.github/actions/maven
       # In a container, the cache of setup-java looks in HOME, which is not the home of Maven's user.
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: |
             /root/.m2/repository/*/*
@@ -58,22 +58,24 @@ jobs:
           restore-keys: maven-${{ matrix.command }}-
       # For actionlint.
       - if: matrix.command == './tidings check'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       # For the example beside Node.js.
       - if: contains(matrix.command, '--release')
-        uses: actions/setup-node@v5
+        uses: actions/setup-node@v7
         with:
           node-version: 26
       # For the Kotlin example.
       - if: contains(matrix.command, '--release')
-        uses: gradle/actions/setup-gradle@v4
+        uses: gradle/actions/setup-gradle@v6
         with:
           gradle-version: 9.3.1
+          # The default is a commercial library.
+          cache-provider: basic
       - run: ${{ matrix.command }}
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: reports-${{ strategy.job-index }}-${{ github.run_attempt }}
           path: |
@@ -88,7 +90,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: docker compose up --build --wait

@@ -34,24 +34,24 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates curl git gnupg procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The tests build earlier releases.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
       - uses: ./.github/actions/maven
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       # For actionlint, Gradle and the newest RabbitMQ.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: |
             /root/.m2/repository/*/*
@@ -65,7 +65,7 @@ jobs:
           RELEASE_DEVELOPER_EMAIL: ${{ vars.RELEASE_DEVELOPER_EMAIL }}
           RELEASE_SIGNING_KEY: ${{ secrets.RELEASE_SIGNING_KEY }}
           RELEASE_SIGNING_PASSPHRASE: ${{ secrets.RELEASE_SIGNING_PASSPHRASE }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: bundle
           path: |
@@ -74,7 +74,7 @@ jobs:
           if-no-files-found: error
           overwrite: true
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: reports-${{ github.run_attempt }}
           path: |
@@ -92,7 +92,7 @@ jobs:
     timeout-minutes: 60
     environment: release
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: bundle
       - name: Upload the bundle, and wait until Maven Central has accepted it
@@ -124,7 +124,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: bundle
       - name: Tag the commit, and attach the tool with its signatures
@@ -145,10 +145,10 @@ jobs:
       contents: read
       packages: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: bundle
       - name: Build the tool's image from the released archive, and try it

@@ -15,20 +15,21 @@
   <properties>
     <!-- Each contender starts its own processes, while the tests of e2e run. -->
     <tests.longest>1800</tests.longest>
+    <!-- Not 5: it has no event store on JDBC, which the benchmark measures. -->
     <axon.version>4.13.0</axon.version>
-    <byte-buddy.version>1.18.3</byte-buddy.version>
-    <db-scheduler.version>16.7.1</db-scheduler.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
+    <db-scheduler.version>16.12.0</db-scheduler.version>
+    <!-- Not 0.26: it needs Eventuate Tram 0.37, which was not available. -->
     <eventuate-tram-sagas.version>0.25.0.RELEASE</eventuate-tram-sagas.version>
     <eventuate-tram.version>0.36.0.RELEASE</eventuate-tram.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson-2.version>2.22.0</jackson-2.version>
     <namastack-outbox.version>1.6.0</namastack-outbox.version>
-    <spring-amqp.version>4.1.3</spring-amqp.version>
-    <spring-framework.version>7.0.11</spring-framework.version>
+    <spring-amqp.version>4.2.1</spring-amqp.version>
+    <spring-framework.version>7.1.1</spring-framework.version>
     <spring-modulith-kafka.version>2.0.3</spring-modulith-kafka.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
     <transaction-outbox.version>4.2.268</transaction-outbox.version>
-    <xchart.version>3.8.8</xchart.version>
+    <xchart.version>4.0.4</xchart.version>
     <tests.priority>1</tests.priority>
   </properties>
 
@@ -202,7 +203,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-amqp</artifactId>
+      <artifactId>spring-boot-rabbitmq</artifactId>
       <version>${spring-boot.version}</version>
     </dependency>
     <dependency>
@@ -267,7 +268,6 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <version>1.5.38</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -424,7 +424,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
         </executions>

@@ -24,6 +24,18 @@
     <tests.priority>3</tests.priority>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson-2.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>dev.tidings</groupId>
@@ -140,10 +152,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The version of Spring Boot, which the shop brings. -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <version>1.5.38</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -174,31 +184,23 @@
       <!-- The services that a test replaces. The version of Spring Boot. -->
       <groupId>org.springframework.amqp</groupId>
       <artifactId>spring-rabbit</artifactId>
-      <version>4.1.2</version>
+      <version>4.2.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- Without Boot's module for it, which would configure Kafka in each test application. -->
       <groupId>org.springframework.kafka</groupId>
       <artifactId>spring-kafka</artifactId>
-      <version>4.1.2</version>
+      <version>4.2.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- This and the next five write the records of other programs. They must not replace the shop's Jackson 2. -->
+      <!-- This and the next five write the records of other programs. -->
       <groupId>io.debezium</groupId>
       <artifactId>debezium-connect-plugins</artifactId>
-      <version>3.7.1.Final</version>
+      <version>3.8.0.Final</version>
       <scope>test</scope>
       <exclusions>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.datatype</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
         <exclusion>
           <groupId>org.apache.kafka</groupId>
           <artifactId>*</artifactId>
@@ -208,7 +210,7 @@
     <dependency>
       <groupId>io.debezium</groupId>
       <artifactId>debezium-connector-postgres</artifactId>
-      <version>3.7.1.Final</version>
+      <version>3.8.0.Final</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -222,12 +224,6 @@
       <artifactId>connect-json</artifactId>
       <version>${kafka.version}</version>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -244,14 +240,9 @@
     <dependency>
       <groupId>io.cloudevents</groupId>
       <artifactId>cloudevents-json-jackson</artifactId>
+      <!-- Not 5: cloudevents-kafka was not available in that version, and both need the same one. -->
       <version>4.0.1</version>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <!-- The compiler looks for the annotations of the CloudEvents SDK. -->
@@ -300,6 +291,12 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
       <version>${protobuf.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- For the mappers of applications on Jackson 2. -->
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jsr310</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -16,7 +16,7 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
-      <version>3.8.7</version>
+      <version>3.10.3</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -57,10 +57,8 @@
       <artifactId>tidings-embedded</artifactId>
     </dependency>
     <dependency>
-      <!-- The version of Spring Boot, which the shop brings. -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <version>1.5.38</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -122,7 +120,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
         </executions>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.2</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>org.example</groupId>
@@ -14,7 +14,7 @@
   <properties>
     <java.version>25</java.version>
     <avro.version>1.12.2</avro.version>
-    <protoc.version>4.36.2</protoc.version>
+    <protoc.version>4.37.1</protoc.version>
   </properties>
 
   <dependencyManagement>
@@ -97,9 +97,9 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>3.10.3</version>
+        <version>5.1.14</version>
         <configuration>
-          <protocVersion>${protoc.version}</protocVersion>
+          <protoc>${protoc.version}</protoc>
         </configuration>
         <executions>
           <execution>

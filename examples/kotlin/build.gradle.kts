@@ -1,5 +1,5 @@
 plugins {
-    kotlin("jvm") version "2.4.21"
+    kotlin("jvm") version "2.5.0"
 }
 
 repositories {
@@ -13,7 +13,7 @@ dependencies {
     implementation("dev.tidings:tidings-rabbitmq")
     implementation("dev.tidings:tidings-postgres")
     implementation("com.zaxxer:HikariCP:7.1.0") // a pool of connections
-    runtimeOnly("org.slf4j:slf4j-simple:2.0.18") // prints the log
+    runtimeOnly("org.slf4j:slf4j-simple:2.0.20") // prints the log
 
     testImplementation("dev.tidings:tidings-embedded") // a broker and a database without an installation
     testImplementation("dev.tidings:tidings-testkit") // with JUnit, AssertJ and Awaitility

@@ -34,7 +34,7 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sqs</artifactId>
-      <version>2.59.7</version>
+      <version>2.61.10</version>
     </dependency>
     <dependency> <!-- a pool of connections -->
       <groupId>com.zaxxer</groupId>
@@ -44,7 +44,7 @@
     <dependency> <!-- prints the log -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>2.0.18</version>
+      <version>2.0.20</version>
       <scope>runtime</scope>
     </dependency>
 
@@ -56,7 +56,7 @@
     <dependency> <!-- SQS without an account -->
       <groupId>org.elasticmq</groupId>
       <artifactId>elasticmq-rest-sqs_2.13</artifactId>
-      <version>1.6.11</version>
+      <version>1.7.1</version>
       <scope>test</scope>
     </dependency>
     <dependency> <!-- with JUnit, AssertJ and Awaitility -->
@@ -70,11 +70,11 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.5</version>
+        <version>3.7.0</version>
       </plugin>
     </plugins>
   </build>

@@ -214,7 +214,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The last version with the Apache licence. The starter only asks whether it is there. -->
+      <!-- Not 5: this is the last version with the Apache licence. The starter only asks whether it is there. -->
       <groupId>org.liquibase</groupId>
       <artifactId>liquibase-core</artifactId>
       <version>4.33.0</version>
@@ -264,13 +264,13 @@
     <dependency>
       <groupId>org.jooq</groupId>
       <artifactId>jooq</artifactId>
-      <version>3.19.40</version>
+      <version>3.21.10</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jdbi</groupId>
       <artifactId>jdbi3-core</artifactId>
-      <version>3.55.0</version>
+      <version>3.56.0</version>
       <scope>test</scope>
     </dependency>
     <!-- The compiler warns without the annotations that Jdbi's classes have. -->
@@ -316,7 +316,7 @@
     <dependency>
       <groupId>net.ttddyy.observation</groupId>
       <artifactId>datasource-micrometer</artifactId>
-      <version>2.0.1</version>
+      <version>2.3.1</version>
       <scope>test</scope>
     </dependency>
     <!-- The status of the whole of health is Boot's. -->

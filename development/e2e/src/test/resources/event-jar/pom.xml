@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.2</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>com.acme</groupId>
@@ -21,7 +21,7 @@
   <!-- EventJarTest sets tidings.version. -->
   <properties>
     <java.version>25</java.version>
-    <kotlin.version>2.3.21</kotlin.version>
+    <kotlin.version>2.5.0</kotlin.version>
     <lombok.version>1.18.48</lombok.version>
     <spring-cloud-stream.version>5.0.5</spring-cloud-stream.version>
   </properties>

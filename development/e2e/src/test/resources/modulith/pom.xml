@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.2</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>com.acme</groupId>
@@ -27,6 +27,7 @@
       <dependency>
         <groupId>org.springframework.modulith</groupId>
         <artifactId>spring-modulith-bom</artifactId>
+        <!-- Not 2.2.0: spring-modulith-events-jdbc was not available in that version. -->
         <version>2.1.1</version>
         <type>pom</type>
         <scope>import</scope>

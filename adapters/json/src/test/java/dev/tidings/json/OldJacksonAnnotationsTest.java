@@ -12,11 +12,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.cfg.PackageVersion;
 
 /** Another library's BOM has chosen the version of {@code jackson-annotations}. */
 class OldJacksonAnnotationsTest {
 
-    private static final String REMEDY = "Add com.fasterxml.jackson.core:jackson-annotations:2.22";
+    private static final String REMEDY =
+            "Add com.fasterxml.jackson.core:jackson-annotations:2." + (20 + PackageVersion.VERSION.getMinorVersion());
     private static final String NEW_IN_2_21 = "JsonSerializeAs";
     private static final String NEW_IN_2_22 = "JsonApplyView";
 

@@ -4,6 +4,7 @@ import java.io.File;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import javax.inject.Named;
 import org.apache.maven.eventspy.AbstractEventSpy;
 import org.apache.maven.execution.ExecutionEvent;
 import org.apache.maven.execution.ProjectDependencyGraph;
@@ -13,6 +14,7 @@ import org.apache.maven.project.MavenProject;
  * Makes {@code mvn verify} test the jars of an earlier {@code mvn package}, and build none. So a module need not wait
  * for the tests of its dependencies. Modules with a higher property {@code tests.priority} start first.
  */
+@Named
 public final class SideBySide extends AbstractEventSpy {
 
     private static final Set<String> TEST_PLUGINS =

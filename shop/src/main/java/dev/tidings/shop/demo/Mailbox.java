@@ -109,7 +109,7 @@ final class Mailbox implements AutoCloseable {
                     return "RCPT".equalsIgnoreCase(name) ? new RefusingRecipient() : super.getCommand(name);
                 }
             };
-            return new SmtpHandler(commands, managers.getSmtpManager(), client);
+            return new SmtpHandler(commands, managers.getSmtpManager(), client, getServerSetup());
         }
     }
 

@@ -50,7 +50,7 @@ public enum Service {
     /** The property that adds a handler that takes a list. */
     static final String HAS_LISTS = "deposits.lists";
 
-    private static final String BOOT_AMQP = "org.springframework.boot.amqp.";
+    private static final String BOOT_AMQP = "org.springframework.boot.rabbitmq.";
     private static final String BOOT_KAFKA = "org.springframework.boot.kafka.";
 
     private final Class<?> main;

@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -49,14 +50,15 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
-import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionStatus;
-import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -110,15 +112,34 @@ class JoinedCommitTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_failed_commit_sends_nothing_and_has_the_exception_of_spring(boolean translates) {
-        var application = application().withPropertyValues("spring.dao.exceptiontranslation.enabled=" + translates);
+        Function<DataSource, PlatformTransactionManager> manager =
+                translates ? JdbcTransactionManager::new : DataSourceTransactionManager::new;
+        var application = application()
+                .withInitializer(context -> ((GenericApplicationContext) context)
+                        .registerBean(
+                                PlatformTransactionManager.class,
+                                () -> manager.apply(context.getBean(DataSource.class))));
 
         assertCommits(List.of(), application, context -> {
             refuseInserts("berth deferrable initially deferred");
-            assertThatThrownBy(() -> berthWithCallback(context))
-                    .isInstanceOf(
-                            translates ? DataIntegrityViolationException.class : TransactionSystemException.class);
-            assertThat(outcomes).containsExactly(translates ? STATUS_ROLLED_BACK : STATUS_UNKNOWN);
+            var ofSpringAlone = failureWithoutTidings(manager);
+
+            assertThatThrownBy(() -> berthWithCallback(context)).hasSameClassAs(ofSpringAlone);
+            int outcome = translates ? STATUS_ROLLED_BACK : STATUS_UNKNOWN;
+            assertThat(outcomes).containsExactly(outcome, outcome);
         });
+    }
+
+    private RuntimeException failureWithoutTidings(Function<DataSource, PlatformTransactionManager> manager) {
+        var plain = database.another();
+        return assertThrows(
+                RuntimeException.class,
+                () -> new TransactionTemplate(manager.apply(plain)).executeWithoutResult(status -> {
+                    addCallback();
+                    JdbcClient.create(plain)
+                            .sql("insert into berth values ('Argo')")
+                            .update();
+                }));
     }
 
     @Test
