@@ -20,7 +20,6 @@
     <module>library/bom</module>
     <module>library/core</module>
     <module>library/jackson</module>
-    <module>library/kafka-jackson</module>
     <module>library/testkit</module>
     <module>library/embedded</module>
     <module>library/kafka-server</module>

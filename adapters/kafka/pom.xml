@@ -29,7 +29,7 @@
     <!-- For the wrappers of Kafka Connect. -->
     <dependency>
       <groupId>dev.tidings</groupId>
-      <artifactId>tidings-kafka-jackson</artifactId>
+      <artifactId>tidings-jackson</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

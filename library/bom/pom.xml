@@ -45,11 +45,6 @@
       </dependency>
       <dependency>
         <groupId>dev.tidings</groupId>
-        <artifactId>tidings-kafka-jackson</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.tidings</groupId>
         <artifactId>tidings-json</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -141,11 +136,11 @@
       <plugins>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
       </plugins>
     </pluginManagement>

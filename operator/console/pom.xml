@@ -23,11 +23,6 @@
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-operations</artifactId>
     </dependency>
-    <!-- The code works without it, but programs of preview 4 get RabbitMQ through this module. -->
-    <dependency>
-      <groupId>dev.tidings</groupId>
-      <artifactId>tidings-rabbitmq</artifactId>
-    </dependency>
     <dependency>
       <groupId>gg.jte</groupId>
       <artifactId>jte-runtime</artifactId>
@@ -62,6 +57,11 @@
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-embedded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-rabbitmq</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

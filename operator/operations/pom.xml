@@ -21,10 +21,10 @@
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-postgres</artifactId>
     </dependency>
-    <!-- The code works without it, but programs of preview 4 get RabbitMQ through this module. -->
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-rabbitmq</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
@@ -34,6 +34,7 @@
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>

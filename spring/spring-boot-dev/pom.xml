@@ -45,17 +45,6 @@
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-console</artifactId>
-      <exclusions>
-        <!-- The starter brings the client of its transport. -->
-        <exclusion>
-          <groupId>dev.tidings</groupId>
-          <artifactId>tidings-rabbitmq</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.rabbitmq</groupId>
-          <artifactId>amqp-client</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>

@@ -44,11 +44,6 @@
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-spring-boot</artifactId>
     </dependency>
-    <!-- Programs of preview 4 get RabbitMQ through this module. Its starter would compete with the application's. -->
-    <dependency>
-      <groupId>dev.tidings</groupId>
-      <artifactId>tidings-rabbitmq</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-testkit</artifactId>

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code ReleasedDependenciesTest} starts an application on the real versions. */
+/** {@code DependenciesTest} starts an application on the real versions. */
 class SupportedBootTest {
 
     @ParameterizedTest

@@ -3,18 +3,14 @@ package dev.tidings.e2e.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.fixtures.Checkout;
 import dev.tidings.fixtures.SharedPrograms;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,10 +21,12 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.Version;
+import tools.jackson.databind.cfg.PackageVersion;
 
-/** Maven gives a user's project all that a release gave it, in versions that work together. */
+/** Maven gives a user's project only the client of its transport, and versions that work together. */
 @Tag("release-versions")
-class ReleasedDependenciesTest {
+class DependenciesTest {
 
     private static final String OLDEST_BOOT = Boot.SUPPORTED.getFirst().version();
     private static final List<String> BOOTS =
@@ -37,37 +35,37 @@ class ReleasedDependenciesTest {
     private static final String FIRST_STARTER = "spring-boot-starter";
     private static final String JDBC = "org.springframework.boot:spring-boot-starter-jdbc";
 
-    /** Plain Java names these modules, and a starter brings them or has no use for them. */
-    private static final List<String> WITH_NEWEST_JACKSON = List.of("json", "postgres", "operations");
+    private static final List<String> STARTERS =
+            List.of(FIRST_STARTER, FIRST_STARTER + "-postgres", FIRST_STARTER + "-rabbitmq", FIRST_STARTER + "-kafka");
 
-    private static final List<String> NOT_FOR_APPLICATIONS = List.of("cli", "jackson", "kafka-jackson");
-
-    /** By module, the clients that it must leave to others. */
-    private static final Map<String, List<String>> FOREIGN_CLIENTS = Map.of(
-            FIRST_STARTER,
-            List.of("kafka-clients"),
-            "spring-boot-starter-rabbitmq",
-            List.of("kafka-clients"),
-            "spring-boot-starter-kafka",
-            List.of("amqp-client"),
-            "spring-boot-starter-postgres",
-            List.of("kafka-clients", "amqp-client"),
+    /** The modules that the manual names beside a starter. */
+    private static final List<String> BESIDE_A_STARTER = List.of(
             "spring-boot-dev",
-            List.of("kafka-clients", "amqp-client"));
+            "spring-boot-test",
+            "console",
+            "kafka",
+            "contracts",
+            "opentelemetry",
+            "resilience4j",
+            "testkit",
+            "embedded");
 
-    /** By module, the artifacts that releases have brought with it. */
-    private static final Map<String, List<String>> BROUGHT = new TreeMap<>();
+    /** By the client of a broker, the only modules that bring it. */
+    private static final Map<String, List<String>> BRINGERS = Map.of(
+            "amqp-client", List.of(FIRST_STARTER, FIRST_STARTER + "-rabbitmq"),
+            "kafka-clients", List.of("kafka", FIRST_STARTER + "-kafka"));
+
+    /** The Jackson of this build, which plain Java gets. */
+    private static final Version JACKSON = PackageVersion.VERSION;
+
+    private static final String NEWEST_JACKSON = "jackson-databind-" + JACKSON + ".jar";
+    private static final String ITS_ANNOTATIONS = "jackson-annotations:2." + (20 + JACKSON.getMinorVersion());
 
     @AutoClose
     private static EmbeddedDatabase database;
 
     @BeforeAll
     static void prepare(@TempDir Path directory) throws IOException {
-        for (var line : Files.readAllLines(Checkout.file("compatibility/dependencies.txt"))) {
-            if (line.startsWith("#")) continue;
-            var words = List.of(line.split(":? ", -1));
-            BROUGHT.put(words.getFirst().replaceFirst("^tidings-", ""), words.subList(1, words.size()));
-        }
         database = EmbeddedDatabase.at(directory)
                 .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
@@ -76,40 +74,16 @@ class ReleasedDependenciesTest {
 
     @TestFactory
     @Tag("sample")
-    Stream<DynamicTest> the_console_and_a_starter_bring_their_clients_and_kafka_may_come_first() throws Exception {
+    Stream<DynamicTest> only_a_transport_brings_its_client_and_kafka_may_come_first() throws Exception {
         var kafkaFirst = SmallProject.of(OLDEST_BOOT, "kafka", FIRST_STARTER).with(JDBC);
         return check(
                 "sample",
                 List.of(
                         SmallProject.of(null, "console"),
                         SmallProject.of(null, "spring-boot-starter-kafka"),
-                        SmallProject.of(OLDEST_BOOT, "spring-boot-starter-postgres", "spring-boot-dev")),
+                        SmallProject.of(
+                                OLDEST_BOOT, "spring-boot-starter-postgres", "spring-boot-dev", "spring-boot-test")),
                 List.of(kafkaFirst));
-    }
-
-    @Test
-    @Tag("sample")
-    void each_module_of_the_bom_has_its_line() throws IOException {
-        var modules = Pattern.compile("<artifactId>tidings-(?!bom)(.+)<")
-                .matcher(Files.readString(Checkout.module("bom").resolve("pom.xml")))
-                .results()
-                .map(found -> found.group(1));
-
-        assertThat(modules).containsExactlyInAnyOrderElementsOf(BROUGHT.keySet());
-    }
-
-    @TestFactory
-    Stream<DynamicTest> each_module_alone_brings_what_a_release_brought() throws Exception {
-        var projects = new ArrayList<SmallProject>();
-        for (var module : BROUGHT.keySet()) {
-            projects.add(SmallProject.of(null, module));
-            for (var boot : BOOTS) projects.add(SmallProject.of(boot, module));
-        }
-        var starters = BOOTS.stream()
-                .flatMap(boot ->
-                        starters().map(starter -> SmallProject.of(boot, starter).with(JDBC)))
-                .toList();
-        return check("alone", projects, starters);
     }
 
     /** The starters share their versions, so the first one publishes for all. */
@@ -118,12 +92,10 @@ class ReleasedDependenciesTest {
         var resolving = new ArrayList<SmallProject>();
         var publishing = new ArrayList<SmallProject>();
         for (var boot : BOOTS)
-            for (var starter : starters().toList())
-                for (var module : BROUGHT.keySet()) {
-                    if (module.startsWith(FIRST_STARTER) || NOT_FOR_APPLICATIONS.contains(module)) continue;
+            for (var starter : STARTERS)
+                for (var module : BESIDE_A_STARTER) {
                     var projects = starter.equals(FIRST_STARTER) ? publishing : resolving;
-                    if (!WITH_NEWEST_JACKSON.contains(module) || !boot.equals(OLDEST_BOOT))
-                        projects.add(SmallProject.of(boot, module, starter).with(JDBC));
+                    projects.add(SmallProject.of(boot, module, starter).with(JDBC));
                     projects.add(SmallProject.of(boot, starter, module).with(JDBC));
                 }
         return check("pairs", resolving, publishing);
@@ -146,11 +118,11 @@ class ReleasedDependenciesTest {
     @Test
     void plain_java_with_older_annotations_of_jackson_is_told_the_version_at_its_start() throws Exception {
         var project = SmallProject.of(null, "json", "testkit")
-                .with("com.fasterxml.jackson.core:jackson-annotations:2.21", "org.slf4j:slf4j-simple:2.0.18");
+                .with("com.fasterxml.jackson.core:jackson-annotations:2.21", "org.slf4j:slf4j-simple:2.0.20");
 
         var output = project.run(SmallProject.resolve("annotations", List.of(project)), "PublishesInPlainJava");
 
-        assertThat(output).containsSubsequence("jackson-annotations:2.22", "Started", "jackson-annotations:2.22");
+        assertThat(output).containsSubsequence(ITS_ANNOTATIONS, "Started", ITS_ANNOTATIONS);
     }
 
     @ParameterizedTest
@@ -164,7 +136,7 @@ class ReleasedDependenciesTest {
 
         var reactor = SmallProject.resolve("older-jackson", List.of(project));
 
-        assertThat(reactor.classPathOf(project.name())).anyMatch(jar -> jar.contains("jackson-databind-3.2."));
+        assertThat(reactor.classPathOf(project.name())).anyMatch(jar -> jar.contains(NEWEST_JACKSON));
         assertThat(project.run(reactor, "PublishesInPlainJava")).doesNotContain("Exception");
     }
 
@@ -172,10 +144,10 @@ class ReleasedDependenciesTest {
     @Test
     void json_before_the_starter_is_told_the_annotations_that_make_it_work_on_the_oldest_boot() throws Exception {
         var project = SmallProject.of(OLDEST_BOOT, "json", FIRST_STARTER).with(JDBC);
-        var advised = project.with(JDBC, "com.fasterxml.jackson.core:jackson-annotations:2.22");
+        var advised = project.with(JDBC, "com.fasterxml.jackson.core:" + ITS_ANNOTATIONS);
 
         assertThat(publish(SmallProject.resolve("json-first", List.of(project)), project))
-                .containsSubsequence("jackson-annotations:2.22", "Started Publishes");
+                .containsSubsequence(ITS_ANNOTATIONS, "Started Publishes");
         assertThat(publish(SmallProject.resolve("json-advised", List.of(advised)), advised))
                 .contains("Arrived: ");
     }
@@ -190,15 +162,13 @@ class ReleasedDependenciesTest {
         var reactor = SmallProject.resolveConverging("converging", projects);
 
         for (var project : projects)
-            assertThat(reactor.classPathOf(project.name())).anyMatch(jar -> jar.contains("jackson-databind-3.2."));
+            assertThat(reactor.classPathOf(project.name())).anyMatch(jar -> jar.contains(NEWEST_JACKSON));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"console", "kafka"})
-    void a_starter_in_another_module_of_the_application_gets_a_jackson_that_fits_the_oldest_boot(String first)
-            throws Exception {
+    @Test
+    void a_starter_in_another_module_of_the_application_gets_a_jackson_that_fits_the_oldest_boot() throws Exception {
         var common = SmallProject.of(OLDEST_BOOT, FIRST_STARTER);
-        var project = SmallProject.of(OLDEST_BOOT, first).with(common.coordinates());
+        var project = SmallProject.of(OLDEST_BOOT, "console").with(common.coordinates());
 
         var reactor = SmallProject.resolve("distant-starter", List.of(common, project));
 
@@ -208,10 +178,6 @@ class ReleasedDependenciesTest {
                 .allMatch(jar -> jar.contains("-3.1."));
     }
 
-    private static Stream<String> starters() {
-        return BROUGHT.keySet().stream().filter(module -> module.startsWith(FIRST_STARTER));
-    }
-
     private static Stream<DynamicTest> check(String name, List<SmallProject> resolving, List<SmallProject> publishing)
             throws IOException, InterruptedException {
         var all = Stream.concat(resolving.stream(), publishing.stream()).toList();
@@ -219,9 +185,9 @@ class ReleasedDependenciesTest {
         var published = new HashSet<Set<String>>();
         return all.stream()
                 .map(project -> DynamicTest.dynamicTest(project.name(), () -> {
-                    assertBringsWhatReleasesBrought(project, reactor.artifactsOf(project.name()));
+                    assertBringsOnlyItsClients(project, reactor.artifactsOf(project.name()));
                     var jars = Set.copyOf(reactor.classPathOf(project.name()));
-                    if (OLDEST_BOOT.equals(project.boot()) && starters().anyMatch(project.modules()::contains))
+                    if (OLDEST_BOOT.equals(project.boot()) && STARTERS.stream().anyMatch(project.modules()::contains))
                         assertThat(jars)
                                 .filteredOn(jar -> jar.matches(".*tools.jackson.core.jackson-.*"))
                                 .as("Jackson 3, which this Boot leaves to the starter")
@@ -231,13 +197,10 @@ class ReleasedDependenciesTest {
                 }));
     }
 
-    private static void assertBringsWhatReleasesBrought(SmallProject project, List<String> artifacts) {
-        var foreign = new HashSet<>(List.of("kafka-clients", "amqp-client"));
-        for (var module : project.modules()) {
-            assertThat(artifacts).containsAll(BROUGHT.getOrDefault(module, List.of()));
-            foreign.retainAll(FOREIGN_CLIENTS.getOrDefault(module, List.of()));
-        }
-        assertThat(artifacts).noneMatch(foreign::contains);
+    private static void assertBringsOnlyItsClients(SmallProject project, List<String> artifacts) {
+        BRINGERS.forEach((client, bringers) -> assertThat(artifacts.contains(client))
+                .as("brings " + client)
+                .isEqualTo(project.modules().stream().anyMatch(bringers::contains)));
     }
 
     private static String publish(Reactor reactor, SmallProject project, String... more)
