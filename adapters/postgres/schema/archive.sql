@@ -19,12 +19,13 @@ create table archive (
     source         text not null,
     type           text not null,
     time           timestamptz not null,
-    content_type   text not null,
+    media_type     text not null,
     correlation_id text not null,
     traceparent    text,
     tracestate     text,
     -- Null if it is not kept.
     body           bytea,
+    headers        json,
     PRIMARY KEY (created_at, lane, id)
 ) with (
     autovacuum_vacuum_scale_factor = 0.05
@@ -131,8 +132,8 @@ begin
     if bodiless is not null then
         insert into archive
         select created_at, lane, id, clock_timestamp(), given_up_at is null, subject, must_route, exchange, routing_key,
-               message_id, source, type, time, content_type, correlation_id, traceparent, tracestate,
-               case when given_up_at is null and type <> all(bodiless) then body end
+               message_id, source, type, time, media_type, correlation_id, traceparent, tracestate,
+               case when given_up_at is null and type <> all(bodiless) then body end, headers
           from deleted_rows
             on conflict do nothing;
     end if;

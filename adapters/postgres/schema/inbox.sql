@@ -135,28 +135,7 @@ begin
 end $$;
 
 -- Deletes rows outside the daily partitions that were handled longer ago than the retention. Rows with a time must also
--- be from before the horizon.
-create function inbox_forget_rest(retention_ms bigint)
-    returns integer
-    language plpgsql
-    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
-        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
-as $$
-declare
-    untimed int;
-    others int;
-    -- A variable, because a comparison with a volatile function cannot use an index.
-    until constant timestamptz := clock_timestamp() - retention_ms * interval '1 ms';
-    horizon constant timestamptz := (select forgotten_before from inbox_horizon where singleton);
-begin
-    delete from inbox_untimed u where u.handled_at < until;
-    get diagnostics untimed = row_count;
-    delete from inbox_rest r where r.handled_at < until and r.time < horizon;
-    get diagnostics others = row_count;
-    return untimed + others;
-end $$;
-
--- Does the work of inbox_forget_rest for at most 10,000 rows of each table, so that it ends within a timeout.
+-- be from before the horizon. It deletes at most 10,000 rows of each table, so that it ends within a timeout.
 create function inbox_forget_some(retention_ms bigint)
     returns integer
     language plpgsql

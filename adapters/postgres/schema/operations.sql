@@ -268,31 +268,6 @@ exception when lock_not_available then
 end $$;
 revoke all on function message_history_forget(integer) from public;
 
--- Counts the work that waits for a person: sagas that are stuck or keep failing, dead letters, and outbox rows that the
--- relay cannot publish. It counts each kind up to a bound, and omits rows that only wait behind others.
-create function needs_attention(bound integer)
-    returns TABLE(kind text, what text, why text, rows bigint)
-    language sql stable
-    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
-        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
-as $$
-    select 'saga', s.name, '', count(*)
-      from (select name from saga where status = 'STUCK' limit bound) s group by s.name
-    union all
-    select 'failing', s.name, '', count(*)
-      from (select name from saga where failures >= 3 limit bound) s group by s.name
-    union all
-    select 'dead', d.queue, '', count(*)
-      from (select queue from unhandled where state = 'DEAD' limit bound) d group by d.queue
-    union all
-    select 'held', h.type, coalesce(h.reason, ''), count(*)
-      from ((select type, reason from outbox where held_until < 'infinity'
-              order by outbox_obstacle(lane, exchange, routing_key, reason), held_until limit bound)
-             union all
-            (select type, reason from outbox where given_up_at is not null order by given_up_at limit bound)) h
-     group by h.type, h.reason
-$$;
-
 -- Deletes some old rows, and returns their number: counts that nobody has confirmed after an hour, jobs after 90 days
 -- without a step, and the audit trail after 400 days.
 create function operations_forget()

@@ -16,7 +16,7 @@ create table outbox (
     source         text not null,
     type           text not null,
     time           timestamptz not null,
-    content_type   text not null,
+    media_type     text not null,
     correlation_id text not null,
     traceparent    text,
     tracestate     text,
@@ -29,6 +29,7 @@ create table outbox (
     given_up_at    timestamptz,
     ticket         bigint,
     reserved_until timestamptz,
+    headers        json,
     PRIMARY KEY (lane, id)
 ) with (
     autovacuum_vacuum_scale_factor = 0,
@@ -92,10 +93,9 @@ create table outbox_lane (
 
 -- Running instances. Each counts them to compute its share of the lanes.
 create table outbox_relay (
-    owner              text not null,
-    expires_at         timestamptz not null,
-    shares             boolean not null default true,
-    knows_reservations boolean not null default false,
+    owner      text not null,
+    expires_at timestamptz not null,
+    is_behind  boolean not null,
     PRIMARY KEY (owner)
 ) with (
     fillfactor = 50,
@@ -144,11 +144,12 @@ create table outbox_unrouted (
     source         text not null,
     type           text not null,
     time           timestamptz not null,
-    content_type   text not null,
+    media_type     text not null,
     correlation_id text not null,
     traceparent    text,
     tracestate     text,
     body           bytea not null,
+    headers        json,
     PRIMARY KEY (type, kept_at, id),
     UNIQUE (message_id, source, exchange, routing_key)
 );
@@ -171,8 +172,8 @@ create function outbox_claim(me text, lanes smallint[], epochs bigint[], afters 
         sweep_tos bigint[], wanted_lanes smallint[], wanted_ids bigint[], row_limit integer, byte_limit bigint)
     returns TABLE(xmin bigint, xmax bigint, swept bigint, wanted bigint, part integer, lane smallint, id bigint,
         subject text, must_route boolean, exchange text, routing_key text, message_id text, source text, type text,
-        "time" timestamptz, content_type text, correlation_id text, traceparent text, tracestate text, body bytea,
-        held boolean, attempts smallint, age_ms bigint, behind bigint)
+        "time" timestamptz, media_type text, correlation_id text, traceparent text, tracestate text, body bytea,
+        headers json, held boolean, attempts smallint, age_ms bigint, behind bigint)
     language plpgsql
     set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
         set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan set enable_sort = off
@@ -244,8 +245,8 @@ begin
                               where o.lane = c.lane and o.id = c.id and (c.part = 0 or o.held_until is null) offset 0) o)
     select pg_snapshot_xmin(s.snapshot)::text::bigint, pg_snapshot_xmax(s.snapshot)::text::bigint + age(pg_snapshot_xmax(s.snapshot)::xid),
            (select count(*) from swept), m.wanted, m.part, m.lane, m.id, m.subject, m.must_route, m.exchange, m.routing_key,
-               m.message_id, m.source, m.type, m.time, m.content_type, m.correlation_id, m.traceparent, m.tracestate, m.body,
-               m.held_until is not null, m.attempts,
+               m.message_id, m.source, m.type, m.time, m.media_type, m.correlation_id, m.traceparent, m.tracestate, m.body,
+               m.headers, m.held_until is not null, m.attempts,
                (extract(epoch from clock_timestamp() - m.created_at) * 1000)::bigint,
            case when m.subject is not null then
                (select h.id from outbox h
@@ -267,8 +268,8 @@ create function outbox_claim_new(me text, lanes smallint[], epochs bigint[], aft
         sweep_tos bigint[], wanted_lanes smallint[], wanted_ids bigint[], row_limit integer, byte_limit bigint)
     returns TABLE(xmin bigint, xmax bigint, swept bigint, wanted bigint, part integer, lane smallint, id bigint,
         subject text, must_route boolean, exchange text, routing_key text, message_id text, source text, type text,
-        "time" timestamptz, content_type text, correlation_id text, traceparent text, tracestate text, body bytea,
-        held boolean, attempts smallint, age_ms bigint, behind bigint)
+        "time" timestamptz, media_type text, correlation_id text, traceparent text, tracestate text, body bytea,
+        headers json, held boolean, attempts smallint, age_ms bigint, behind bigint)
     language plpgsql
     set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
         set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
@@ -307,8 +308,8 @@ begin
             having coalesce(sum(g.bytes), 0) <= byte_limit
                and (coalesce(max(g.rows), 0) < lane_limit or sum(g.rows) filter (where g.ord > 0) >= row_limit - row_limit / 8))
         select s.xmin, s.xmax, 0::bigint, coalesce(s.wanted, 0), t.part, t.lane, t.id, t.subject, t.must_route, t.exchange,
-               t.routing_key, t.message_id, t.source, t.type, t.time, t.content_type, t.correlation_id, t.traceparent,
-               t.tracestate, t.body, false, t.attempts,
+               t.routing_key, t.message_id, t.source, t.type, t.time, t.media_type, t.correlation_id, t.traceparent,
+               t.tracestate, t.body, t.headers, false, t.attempts,
                (date_part('epoch', clock_timestamp() - t.created_at) * 1000)::bigint, null::bigint
           from suits s
           left join taken t on true
@@ -780,8 +781,8 @@ end $$;
 
 -- Keeps an event, unless its type has 100,000 kept events or 256 MiB of them. Then it only counts the event as lost.
 create function outbox_unrouted_keep(of_lane smallint, of_subject text, of_exchange text, of_key text,
-        reported_key text, of_id text, of_source text, of_type text, of_time timestamptz, of_content_type text,
-        of_correlation_id text, of_traceparent text, of_tracestate text, of_body bytea)
+        reported_key text, of_id text, of_source text, of_type text, of_time timestamptz, of_media_type text,
+        of_correlation_id text, of_traceparent text, of_tracestate text, of_body bytea, of_headers json)
     returns void
     language plpgsql
     set search_path = tidings set jit = off set lock_timeout = 5s
@@ -797,9 +798,9 @@ begin
       from outbox_route where type = of_type and not is_dismissed;
     if has_room then
         insert into outbox_unrouted (route_key, lane, subject, exchange, routing_key, message_id, source, type, time,
-                                     content_type, correlation_id, traceparent, tracestate, body)
+                                     media_type, correlation_id, traceparent, tracestate, body, headers)
         values (own_key, of_lane, of_subject, of_exchange, of_key, of_id, of_source, of_type, of_time,
-                of_content_type, of_correlation_id, of_traceparent, of_tracestate, of_body)
+                of_media_type, of_correlation_id, of_traceparent, of_tracestate, of_body, of_headers)
             on conflict do nothing;
         update outbox_route set kept = kept + 1, kept_bytes = kept_bytes + octet_length(of_body)
          where found and (type, exchange, routing_key) = (of_type, of_exchange, own_key);
@@ -826,9 +827,10 @@ begin
         returning *),
     sent as (
         insert into outbox (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                            content_type, correlation_id, traceparent, tracestate, body)
+                            media_type, correlation_id, traceparent, tracestate, body, headers)
         select g.lane, nextval(('outbox_id_' || g.lane)::regclass), g.subject, false, g.exchange, g.routing_key,
-               g.message_id, g.source, g.type, g.time, g.content_type, g.correlation_id, g.traceparent, g.tracestate, g.body
+               g.message_id, g.source, g.type, g.time, g.media_type, g.correlation_id, g.traceparent, g.tracestate,
+               g.body, g.headers
           from (select * from gone where fate = 'SENT' order by kept_at, id) g),
     counted as (
         update outbox_route r

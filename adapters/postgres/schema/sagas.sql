@@ -27,6 +27,7 @@ create table saga (
     failure        text,
     begun_at       timestamptz not null default clock_timestamp(),
     changed_at     timestamptz not null default clock_timestamp(),
+    context        text,
     PRIMARY KEY (id),
     UNIQUE (name, key),
     CHECK ((request IS NULL) = (request_reason IS NULL)),
@@ -176,32 +177,19 @@ create view saga_step as
    FROM saga s
      CROSS JOIN LATERAL jsonb_to_recordset(s.progress -> 'steps'::text) step(name text, phase text, commands integer, unanswered integer, round integer, uncertain boolean, done boolean, sent_at timestamptz, waiting_for text, wake_at timestamptz, extended boolean);
 
--- Locks the entry of a participant until the transaction ends, even if there is no entry yet. The query is a statement
--- of its own, so it sees what the previous holder of the lock has committed.
-create function lock_participation(of_saga text, of_step text)
-    returns SETOF saga_participation
-    language plpgsql
-    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
-        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
-as $$
-begin
-    perform pg_advisory_xact_lock(
-        hashtextextended('saga_participation'::regclass::oid::text || ' ' || of_step || ' ' || of_saga, 0));
-    return query select * from saga_participation p where p.saga = of_saga and p.step = of_step;
-end $$;
-
 -- Stores a new saga, with a first line in its log if there is a cause. Returns false if this name and key exist
 -- already. Two copies of a start event may also conflict on a stable id.
 create function saga_begin(new_id uuid, new_name text, new_version integer, new_key text, new_status text,
         new_reason text, new_state jsonb, new_progress jsonb, new_due timestamptz, new_correlation text, cause text,
-        cause_id text, steps text)
+        cause_id text, steps text, new_context text)
     returns boolean
     language plpgsql
     set search_path = tidings
 as $$
 begin
-    insert into saga (id, name, version, key, status, reason, state, progress, due_at, correlation_id)
-    values (new_id, new_name, new_version, new_key, new_status, new_reason, new_state, new_progress, new_due, new_correlation)
+    insert into saga (id, name, version, key, status, reason, state, progress, due_at, correlation_id, context)
+    values (new_id, new_name, new_version, new_key, new_status, new_reason, new_state, new_progress, new_due, new_correlation,
+            new_context)
         on conflict do nothing;
     if not found then
         return false;
@@ -424,6 +412,20 @@ begin
                           order by each.due_at limit row_limit) first
      where d.name <> all(held)
      order by first.due_at limit row_limit;
+end $$;
+
+-- Locks the entry of a participant until the transaction ends, even if there is no entry yet. The query is a statement
+-- of its own, so it sees what the previous holder of the lock has committed.
+create function saga_participation_lock(of_saga text, of_step text)
+    returns SETOF saga_participation
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+begin
+    perform pg_advisory_xact_lock(
+        hashtextextended('saga_participation'::regclass::oid::text || ' ' || of_step || ' ' || of_saga, 0));
+    return query select * from saga_participation p where p.saga = of_saga and p.step = of_step;
 end $$;
 
 -- Records a failure, and postpones the saga. The pause doubles with each failure in a row, up to 64 times. Nothing

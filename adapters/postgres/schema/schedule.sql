@@ -22,11 +22,12 @@ create table scheduled (
     routing_key    text not null,
     type           text not null,
     time           timestamptz not null,
-    content_type   text not null,
+    media_type     text not null,
     correlation_id text not null,
     traceparent    text,
     tracestate     text,
     body           bytea not null,
+    headers        json,
     PRIMARY KEY (source, message_id)
 );
 
@@ -80,9 +81,10 @@ begin
             returning s.*)
         insert into outbox
                (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                content_type, correlation_id, traceparent, tracestate, body)
+                media_type, correlation_id, traceparent, tracestate, body, headers)
         select g.lane, nextval(('outbox_id_' || g.lane)::regclass), g.subject, g.must_route, g.exchange, g.routing_key,
-               g.message_id, g.source, g.type, g.time, g.content_type, g.correlation_id, g.traceparent, g.tracestate, g.body
+               g.message_id, g.source, g.type, g.time, g.media_type, g.correlation_id, g.traceparent, g.tracestate,
+               g.body, g.headers
           from (select * from gone order by due_at, seq) g;
         get diagnostics count = row_count;
     end if;

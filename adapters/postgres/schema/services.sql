@@ -389,7 +389,7 @@ begin
     delete from service_instance where seen_at < now() - interval '1 day';
 end $$;
 
--- Returns the running instances. Earlier releases declare nothing, so they count for all that was renewed lately.
+-- Returns the running instances.
 create function service_running()
     returns TABLE(instance text, source text, transport text, queues text[], held text[], bindings text[],
         is_moving boolean, seen_at timestamptz)
@@ -400,15 +400,6 @@ as $$
       from service_declaration d
      where d.seen_at > now() - interval '25 seconds'
         or exists (select from outbox_relay r where r.owner = d.instance and r.expires_at > now())
-    union all
-    select r.owner, coalesce(i.source, ''), '', coalesce(i.queues, b.queues, '{}'), '{}', coalesce(b.bindings, '{}'), false, now()
-      from outbox_relay r left join service_instance i on i.name = r.owner,
-           lateral (select array_agg(distinct queue) as queues,
-                           array_agg(concat_ws(' ', queue, type, exchange, routing_key)) as bindings
-                      from service_binding s
-                     where s.seen_at > now() - interval '3 minutes' and (i.name is null or s.queue = any(i.queues))) b
-     where r.expires_at > now() and i.is_stopped is not true
-       and not exists (select from service_declaration d where d.instance = r.owner)
 $$;
 
 -- Returns the stored messages that came by a binding, unless another binding of the queue has a handler for them.

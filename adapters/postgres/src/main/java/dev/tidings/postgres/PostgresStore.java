@@ -194,7 +194,8 @@ public final class PostgresStore implements Store {
      * Creates the tables, or brings them up to date, in one transaction. Several instances may call this at the same
      * time. The user of the {@link DataSource} becomes the owner of the tables.
      *
-     * <p>Running instances keep working. If a table is locked, the migration gives way and tries again, for a minute.
+     * <p>It fails while an instance of preview 6 or earlier runs on these tables. If a table is locked, the migration
+     * gives way and tries again, for a minute.
      *
      * @return this store
      * @throws dev.tidings.StoreException if the migration fails; the tables are then unchanged

@@ -221,6 +221,7 @@ interface PlansContract {
                         "saga_event_keep",
                         "saga_wait_open",
                         "store_fail",
+                        "store_last_migration",
                         "store_version",
                         "try_lock_subject");
     }

@@ -60,7 +60,8 @@ class StoreInspectionTest {
 
     @Test
     void only_relays_with_a_lease_are_counted() throws SQLException {
-        schema.execute("insert into {schema}.outbox_relay values ('here', 'infinity'), ('gone', '-infinity')");
+        schema.execute(
+                "insert into {schema}.outbox_relay values ('here', 'infinity', false), ('gone', '-infinity', false)");
 
         assertThat(store.relays()).isEqualTo(1);
     }
@@ -195,7 +196,7 @@ class StoreInspectionTest {
     private void hold(String id, String until) throws SQLException {
         schema.execute("""
             insert into {schema}.outbox (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                                         content_type, correlation_id, body, held_until, reason)
+                                         media_type, correlation_id, body, held_until, reason)
             values (3, nextval('{schema}.outbox_id_3'), 'ada', true, 'order.events', 'order.placed', '%s', 'urn:test',
                     'order.placed', now(), 'application/json', 'c-1', '{"dataschema":"urn:order.placed:1.2.0"}', '%s', 'no queue')""".formatted(id, until));
     }

@@ -17,9 +17,25 @@ class MigrateCommandTest {
         try {
             assertThat(operator.run("migrate", "--schema", "by_job").out()).contains("from 0 to " + latest);
             assertThat(operator.run("migrate", "--schema", "by_job").out()).contains("has migration " + latest);
-            assertThat(parts.count("select by_job.store_version()")).isEqualTo(latest);
+            assertThat(parts.count("select by_job.store_last_migration()")).isEqualTo(latest);
         } finally {
             parts.execute("drop schema if exists by_job cascade");
+        }
+    }
+
+    @Test
+    void it_says_what_to_do_while_an_old_instance_runs(Parts parts) throws SQLException {
+        var script = Migrations.script("in_use");
+        try {
+            parts.execute(script.substring(0, script.indexOf("-- V33__"))
+                    + "insert into outbox_relay values ('old', 'infinity'); commit");
+
+            var outcome = parts.atDatabase().run("migrate", "--schema", "in_use");
+
+            assertThat(outcome.exitCode()).isOne();
+            assertThat(outcome.err()).containsOnlyOnce("Stop all instances of the service");
+        } finally {
+            parts.execute("drop schema if exists in_use cascade");
         }
     }
 

@@ -155,7 +155,7 @@ class QueuesCommandTest {
                    tidings.service_broker_note, tidings.archive, tidings.archive_state, tidings.archive_instance,
                    tidings.archive_queue, tidings.outbox_route, tidings.outbox_unrouted, tidings.service_topology,
                    tidings.archive_place, tidings.archive_loss, tidings.archive_outside, tidings.operator_note cascade;
-        create or replace function tidings.store_version() returns int language sql as 'select 24'""");
+        create or replace function tidings.store_last_migration() returns int language sql as 'select 24'""");
 
         assertEnds("queues list", 1, "--after 24");
         assertEnds("contracts retire old", 0, "Retired");
@@ -170,7 +170,7 @@ class QueuesCommandTest {
         execute("""
         drop table tidings.outbox_route, tidings.outbox_unrouted, tidings.service_topology,
                    tidings.archive_place, tidings.archive_loss, tidings.archive_outside, tidings.operator_note;
-        create or replace function tidings.store_version() returns int language sql as 'select 29'""");
+        create or replace function tidings.store_last_migration() returns int language sql as 'select 29'""");
 
         assertEnds("queues remove old", 0, "Removed");
         assertEnds("unrouted list", 0, "No event");
@@ -181,11 +181,11 @@ class QueuesCommandTest {
     void scheduled_and_outbox_rows_count_in_each_named_database(Parts parts) throws SQLException {
         var unsent = """
         insert into tidings.scheduled (source, message_id, due_at, lane, must_route, exchange, routing_key, type, time,
-                                       content_type, correlation_id, body)
+                                       media_type, correlation_id, body)
         select 'urn:b', key, now() + interval '14 days', 1, false, exchange, key, type, now(), '', '', ''
           from (values ('bells', 'cracked', 'cracked'), ('bells', 'rung', 'rung'), ('', 'old', 'cast')) v (exchange, key, type);
         insert into tidings.outbox (lane, id, must_route, exchange, routing_key, message_id, source, type, time,
-                                    content_type, correlation_id, body)
+                                    media_type, correlation_id, body)
         values (1, 1, false, 'bells', 'cast', '1', 'urn:b', 'cast', now(), '', '', '')""";
         var own = operator;
         execute(unsent);

@@ -78,7 +78,8 @@ class UnwillingDatabaseTest {
         var rows = UnhandledRows.fresh(parts);
         var inSchema = "set search_path = " + rows.schema() + "; ";
         var update = "tidings schema --schema " + rows.schema() + " --after 5 ";
-        parts.execute(inSchema + "create or replace function store_version() returns int language sql as 'select 5'");
+        parts.execute(
+                inSchema + "create or replace function store_last_migration() returns int language sql as 'select 5'");
 
         parts.execute(inSchema + "alter table saga rename column id to former_id");
         assertThat(rows.run("saga", "list").err()).contains("does not exist", update);

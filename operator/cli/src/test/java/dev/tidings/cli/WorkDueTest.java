@@ -24,7 +24,7 @@ class WorkDueTest {
 
     private static final String OUTBOX = """
         insert into outbox (id, held_until, given_up_at, lane, must_route, exchange, routing_key, message_id, source, type,
-                            time, content_type, correlation_id, body)
+                            time, media_type, correlation_id, body)
         values (%s, 0, false, 'bells', 'rung', 'm', 'urn:a', 'rung', now(), 'text/plain', 'c', '')""";
 
     private static Connection connection;
@@ -74,7 +74,7 @@ class WorkDueTest {
     void scheduled_messages_ticks_and_timers_of_sagas_count_from_their_time() throws SQLException {
         assertAdds(0, """
             insert into scheduled (source, message_id, due_at, lane, must_route, exchange, routing_key, type, time,
-                                   content_type, correlation_id, body)
+                                   media_type, correlation_id, body)
             values ('urn:a', 'm', 'infinity', 0, false, 'bells', 'rung', 'rung', now(), 'text/plain', 'c', '');
             insert into recurrence values ('urn:a', 'noon', now(), 'infinity');
             insert into saga (id, name, version, key, status, state, progress, due_at, correlation_id)

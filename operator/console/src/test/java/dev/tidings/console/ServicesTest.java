@@ -64,7 +64,8 @@ class ServicesTest {
 
         console.database().execute(Migrations.script("payments"));
         console.database()
-                .execute("create or replace function orders.store_version() returns int language sql as 'select 18'");
+                .execute(
+                        "create or replace function orders.store_last_migration() returns int language sql as 'select 18'");
 
         assertThat(services.named("payments")).isPresent();
         assertThat(services.all().values()).extracting(Service::name).containsExactly("payments");

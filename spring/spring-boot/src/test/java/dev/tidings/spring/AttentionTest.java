@@ -60,7 +60,7 @@ class AttentionTest {
                 values ('lookout.queue', 'DEAD', false, 1, 1, now(), now(), 'handler-failed', '', 'lookout.queue', '{}', '')""");
             database.run("""
                 insert into tidings.outbox (lane, id, must_route, exchange, routing_key, message_id, source, type, time,
-                                            content_type, correlation_id, body, held_until, reason)
+                                            media_type, correlation_id, body, held_until, reason)
                 values (3, nextval('tidings.outbox_id_3'), true, 'ship.events', 'ship.sighted', 'm-1', 'urn:test',
                         'ship.sighted', now(), 'application/json', 'c', '', now() + interval '1 hour',
                         'ACCESS_REFUSED at amqp://sailor:hush@sea')""");

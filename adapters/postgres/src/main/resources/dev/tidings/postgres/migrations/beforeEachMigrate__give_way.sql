@@ -2,9 +2,9 @@
 -- loses its locks if it dies, if its host does not answer, or if it freezes between two requests.
 do $$
 begin
-    if to_regproc(format('%I.store_version', current_schema())) is not null then
+    if to_regproc(format('%I.store_last_migration', current_schema())) is not null then
         -- Flyway also runs this file before the application's own migrations, if it has both locations.
-        if store_version() >= 32 then
+        if store_last_migration() >= 33 then
             return;
         end if;
     end if;

@@ -3,10 +3,13 @@
 do $$
 declare
     history constant regclass := to_regclass(format('%I.%I', current_schema(), '${flyway:table}'));
-    lags constant text := format('not exists (select from %s where version = store_version()::text)', history);
+    -- Before migration 33, the function had another name.
+    latest constant regproc := coalesce(to_regproc(format('%I.store_last_migration', current_schema())),
+                                        to_regproc(format('%I.store_version', current_schema())));
+    lags constant text := format('not exists (select from %s where version = %s()::text)', history, latest);
     is_behind boolean;
 begin
-    if history is null or to_regproc(format('%I.store_version', current_schema())) is null then
+    if history is null or latest is null then
         return;
     end if;
     execute 'select ' || lags into is_behind;
@@ -16,8 +19,8 @@ begin
         execute format('lock table %s in access exclusive mode', history);
         execute format($insert$
             insert into %1$s (installed_rank, version, description, type, script, installed_by, execution_time, success)
-            select (select coalesce(max(installed_rank), 0) + 1 from %1$s), store_version(), '<< Flyway Baseline >>',
+            select (select coalesce(max(installed_rank), 0) + 1 from %1$s), %3$s(), '<< Flyway Baseline >>',
                    'BASELINE', '<< Flyway Baseline >>', current_user, 0, true
-             where %2$s$insert$, history, lags);
+             where %2$s$insert$, history, lags, latest);
     end if;
 end $$;

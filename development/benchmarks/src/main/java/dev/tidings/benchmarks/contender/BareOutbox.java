@@ -27,7 +27,7 @@ public final class BareOutbox implements Contender {
 
     private static final String INSERT = """
         insert into bare.outbox (lane, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                                 content_type, correlation_id, traceparent, tracestate, body)
+                                 media_type, correlation_id, traceparent, tracestate, body)
         values (0, ?, false, ?, ?, ?, 'urn:tidings:benchmarks', ?, ?, 'application/octet-stream', ?, null, null, ?)""";
 
     private static final String SELECT = "select * from bare.outbox order by id limit ?";
@@ -132,7 +132,7 @@ public final class BareOutbox implements Contender {
     private static AMQP.BasicProperties properties(ResultSet row) throws SQLException {
         return new AMQP.BasicProperties.Builder()
                 .deliveryMode(2)
-                .contentType(row.getString("content_type"))
+                .contentType(row.getString("media_type"))
                 .messageId(row.getString("message_id"))
                 .correlationId(row.getString("correlation_id"))
                 .type(row.getString("type"))

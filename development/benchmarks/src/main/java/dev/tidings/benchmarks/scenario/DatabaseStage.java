@@ -22,7 +22,7 @@ public final class DatabaseStage implements AutoCloseable {
             """
         insert into tidings.outbox
                (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                content_type, correlation_id, body)
+                media_type, correlation_id, body)
         select i %% 64, nextval(('tidings.outbox_id_' || i %% 64)::regclass), 's' || i %% %d, false, '%s', '%s', bench.rising_id(),
                'urn:tidings:benchmarks', '%s', clock_timestamp(), 'application/cloudevents+json', bench.rising_id(), %s
           from (select %s + g as i from generate_series(1, %s) g) n""".formatted(64 * 156, Load.EXCHANGE, Load.ROUTING_KEY, Load.ROUTING_KEY, bodyOf(), "?", "?");

@@ -207,7 +207,7 @@ class BootVersionsTest {
         assertThat(texts(database, "select had_outbox::text from public.at_migration"))
                 .containsExactly("false");
         assertThat(texts(database, "select version from tidings.tidings_schema_history"))
-                .isEqualTo(texts(database, "select tidings.store_version()::text"));
+                .isEqualTo(texts(database, "select tidings.store_last_migration()::text"));
     }
 
     private static RunningApplication start(UserProjects projects, Boot boot, String vhost, String url)

@@ -114,23 +114,6 @@ class AddedExchangeTest {
     }
 
     @Test
-    void the_handler_is_refused_until_no_earlier_release_has_the_queue() {
-        start(before, orders).close();
-        bank.execute("update {schema}.service_binding set origins = null"); // as preview 4 records it
-        assertThatThrownBy(() -> start(after, orders, payments))
-                .hasMessageContainingAll(payments, "First deploy this release without that handler");
-
-        start(before, orders, payments).close();
-        bank.execute("insert into {schema}.outbox_relay (owner, expires_at) values ('p4', now() + interval '1 hour')");
-        assertThatThrownBy(() -> start(after, orders, payments)).hasMessageContaining("earlier release");
-        bank.execute("delete from {schema}.outbox_relay");
-
-        start(after, orders, payments);
-        sendBare(payments, 1);
-        awaitOutcome(0, "paid 1");
-    }
-
-    @Test
     @Tag("release-large")
     void an_assumed_source_needs_a_queue_for_each_exchange() {
         var source = URI.create("urn:test:till");

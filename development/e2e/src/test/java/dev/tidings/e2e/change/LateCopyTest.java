@@ -90,8 +90,7 @@ class LateCopyTest {
 
     @Test
     void another_instance_warns_of_the_copies_of_a_killed_one() {
-        bank.execute(
-                "insert into {schema}.outbox_relay (owner, expires_at) values ('killed', now() - interval '2 min')");
+        bank.execute("insert into {schema}.outbox_relay values ('killed', now() - interval '2 min', false)");
 
         bank.start();
 

@@ -222,7 +222,7 @@ class RepairTest {
     void a_repair_is_refused_for_a_time_in_which_one_instance_lacked_the_setting() throws Exception {
         var mails = company.open("mails", noting(QUEUE));
         mails.stop();
-        mails.execute("insert into outbox_relay values ('an earlier release', now())");
+        mails.execute("insert into outbox_relay values ('without the archive', now(), false)");
         shop.place(0, 5);
 
         assertThatThrownBy(() -> company.repair(QUEUE)).hasMessageContaining("had no stable ids");

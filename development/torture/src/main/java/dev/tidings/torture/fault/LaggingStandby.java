@@ -22,7 +22,7 @@ record LaggingStandby() implements BankFault {
     /** More for each lane than the 32 ids by which a standby's sequence can be ahead. */
     private static final String LOST_EVENTS = """
         insert into outbox (lane, id, must_route, exchange, routing_key, message_id, source, type, time,
-                            content_type, correlation_id, body)
+                            media_type, correlation_id, body)
         select lane, nextval('outbox_id_' || lane), false, '%s', 'lost', gen_random_uuid(), 'urn:lost', 'lost', now(),
                'application/json', 'lost', '{}'
           from generate_series(0, 63) lane, generate_series(1, 50)

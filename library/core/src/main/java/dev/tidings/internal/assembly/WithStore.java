@@ -172,7 +172,6 @@ final class WithStore extends Assembly {
                         store.sagaWaits(),
                         store.sagas(),
                         types,
-                        store.answers(),
                         new Horizon(store, environment),
                         format,
                         unitOfWork,

@@ -2,7 +2,6 @@ package dev.tidings.internal.change;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.tidings.ConfigurationException;
 import dev.tidings.StoreException;
 import dev.tidings.Subscription;
 import dev.tidings.UnavailableException;
@@ -14,7 +13,6 @@ import dev.tidings.internal.subscription.HandledTypes;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.MessageType;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -78,13 +76,8 @@ public final class AddedExchanges implements ExchangePast {
         return type != null && !route.exchange().equals(type.exchange());
     }
 
-    /**
-     * Call it before the routes of this version are recorded.
-     *
-     * @param earlier the running instances of earlier releases
-     * @throws ConfigurationException if an earlier release would get the messages of a new exchange
-     */
-    void note(ServicePast past, List<ServicePast.Instance> earlier) {
+    /** Call it before the routes of this version are recorded. */
+    void note(ServicePast past) {
         var concerned = queues.values().stream().filter(Queue::needsNotes).toList();
         if (notes == null || concerned.isEmpty()) return;
         var noted = read();
@@ -96,10 +89,7 @@ public final class AddedExchanges implements ExchangePast {
                 firsts.put(List.of(name, type.name()), first);
                 for (var exchange : queue.handled().exchangesOf(type)) {
                     var key = prefixOf(name, exchange) + type.name();
-                    if (exchange.equals(first) || noted.contains(key)) continue;
-                    if (isOfEarlierRelease(queue, type, past, earlier))
-                        throw new ConfigurationException(ChangeTexts.addedExchange(name, type.name(), exchange));
-                    added.put(key, "");
+                    if (!exchange.equals(first) && !noted.contains(key)) added.put(key, "");
                 }
             }
         if (!added.isEmpty()) notes.write(added, Set.of());
@@ -116,18 +106,6 @@ public final class AddedExchanges implements ExchangePast {
                 .filter(each -> recorded.contains(each) && !queue.hasAdded(type, each, noted))
                 .findFirst()
                 .orElse(queue.hasAdded(type, type.exchange(), noted) ? "" : type.exchange());
-    }
-
-    /** Such a release reads no notes. It counts while it runs, and while a rollback would bring it back. */
-    private static boolean isOfEarlierRelease(
-            Queue queue, MessageType type, ServicePast past, List<ServicePast.Instance> earlier) {
-        var records = past.routes().stream()
-                .filter(each -> queue.names().contains(each.route().queue()))
-                .toList();
-        if (records.stream()
-                .noneMatch(each -> queue.isBare() || each.route().type().equals(type.name()))) return false;
-        return records.stream().allMatch(ServicePast.Recorded::isOfEarlierRelease)
-                || earlier.stream().anyMatch(each -> !Collections.disjoint(each.queues(), queue.names()));
     }
 
     @Override

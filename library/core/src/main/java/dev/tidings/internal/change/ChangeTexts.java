@@ -58,12 +58,6 @@ final class ChangeTexts {
                 + " with the routing keys of all its successors, and run " + TOOL + "unbind " + former.queue() + ".";
     }
 
-    static String addedExchange(String queue, String type, String exchange) {
-        return "Subscription " + queue + " adds a handler for " + type + " from " + exchange
-                + ", but an earlier release of Tidings reads this queue, or was the last to do so. It cannot tell the"
-                + " exchanges apart. First deploy this release without that handler, on all instances.";
-    }
-
     static String unrecorded(String former) {
         return "A subscription has " + formerly(former)
                 + ". The broker has that queue, but this store has never recorded it,"

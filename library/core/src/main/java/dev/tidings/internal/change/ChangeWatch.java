@@ -172,9 +172,7 @@ public final class ChangeWatch implements Chore {
         if (!differences.unrecorded().isEmpty()) connect.run();
         differences.unrecorded().forEach(queues::requireUnused);
         if (!differences.leaving().isEmpty()) queues.admin();
-        // After a start without the database, instances of this release have no declaration either.
-        exchanges.note(
-                differences.past(), hasStarted ? List.of() : differences.past().ofEarlierReleases());
+        exchanges.note(differences.past());
         differences
                 .newBesideStaying()
                 .forEach((queue, other) -> log.warn(

@@ -28,8 +28,7 @@ import org.slf4j.LoggerFactory;
  * Announces the message types that the subscriptions read, as soon as the database answers.
  *
  * <p>Each version of an application announces under a name of its own, and renews its announcements every minute. A
- * running version removes the others when they stop renewing. So the last version stays when all have stopped. Release
- * 9e1fd961 announces once, under the source alone. It may still run, so only a person removes its announcements.
+ * running version removes the others when they stop renewing. So the last version stays when all have stopped.
  */
 public final class ContractAnnouncer implements Chore {
 

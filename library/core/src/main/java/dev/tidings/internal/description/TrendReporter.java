@@ -66,7 +66,7 @@ public final class TrendReporter implements Chore {
         this.nanoTime = nanoTime;
     }
 
-    /** Must run before the relay starts, because a relay without a report counts as an earlier release. */
+    /** Must run before the relay starts, because a relay without a report makes the trends count as partial. */
     public void start(boolean isDatabaseUp) {
         measure(nothingHeld());
         if (isDatabaseUp) report(false);

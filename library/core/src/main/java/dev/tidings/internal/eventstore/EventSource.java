@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /**
  * The stored source of an event, with the event's context in the fragment:
- * {@code urn:shop:orders#tidings-context:tenant=acme}. It is a valid source for releases that know no context.
+ * {@code urn:shop:orders#tidings-context:tenant=acme}.
  */
 record EventSource(URI application, Map<String, String> context) {
 

@@ -23,10 +23,7 @@ public record ReplyAddress(String replyTo, String correlationId, boolean isBare)
     private static final String CORRELATION_ID = "replycorrelation";
     private static final String BARE = "replybare";
 
-    /**
-     * Marks the replies that a relay may have to drop. Those to an exchange look like events otherwise. A relay of
-     * release 9e1fd961 drops nothing, so it is good that it leaves rows with such a header to a newer one.
-     */
+    /** Marks the replies that a relay may have to drop. Those to an exchange look like events otherwise. */
     private static final String HEADER = "tidings-reply";
 
     private static final String DIRECT = "amq.rabbitmq.reply-to.";

@@ -1,11 +1,10 @@
 package dev.tidings.internal.saga;
 
 import dev.tidings.Message;
-import dev.tidings.Transaction;
 import dev.tidings.internal.context.ContextText;
 import dev.tidings.internal.context.Propagation;
-import dev.tidings.internal.store.Answers;
 import dev.tidings.internal.store.KeptSaga;
+import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.transaction.UnitOfWork;
 import java.net.URI;
 import java.sql.Connection;
@@ -13,25 +12,17 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The context of each saga: the propagated extensions of its start event. It never changes. Thread-safe.
- *
- * <p>It is an entry among the answers, because earlier releases rewrite the saga's row and would drop it there.
- */
-public final class SagaContexts {
+/** The context of each saga: the propagated extensions of its start event. It never changes. Thread-safe. */
+final class SagaContexts {
 
-    /** The step of that entry. No command can name it, because it has a space. */
-    public static final String STEP = "tidings context";
-
-    private static final String TYPE = "tidings.context";
-
-    private final Answers answers;
+    private final SagaStore store;
     private final Propagation propagation;
     private final URI source;
 
-    SagaContexts(Answers answers, Propagation propagation, URI source) {
-        this.answers = answers;
+    SagaContexts(SagaStore store, Propagation propagation, URI source) {
+        this.store = store;
         this.propagation = propagation;
         this.source = source;
     }
@@ -39,12 +30,11 @@ public final class SagaContexts {
     /** The data of the message that interceptors see if a timer or a person moves a saga. */
     private record Due(String saga, UUID id) {}
 
-    void keep(UUID saga, Message<?> start, Transaction tx) throws SQLException {
+    /** Returns the text to store with a new saga; null if its start event has no context. */
+    @Nullable
+    String of(Message<?> start) {
         var context = propagation.contextOf(start.extensions());
-        if (context.isEmpty()) return;
-        var entry = answers.open(tx.connection(), saga.toString(), STEP);
-        var json = '"' + ContextText.write(context) + '"';
-        answers.keep(tx.connection(), saga.toString(), STEP, entry.done(new Answers.Answer(TYPE, json)));
+        return context.isEmpty() ? null : ContextText.write(context);
     }
 
     /**
@@ -71,9 +61,7 @@ public final class SagaContexts {
     }
 
     Map<String, String> read(UUID saga, Connection transaction) throws SQLException {
-        var kept = answers.open(transaction, saga.toString(), STEP).done();
-        if (kept == null) return Map.of();
-        var json = kept.data().strip();
-        return ContextText.read(json.substring(1, json.length() - 1));
+        var text = store.context(transaction, saga);
+        return text == null ? Map.of() : ContextText.read(text);
     }
 }

@@ -11,7 +11,6 @@ import dev.tidings.internal.handler.OtherVersionException;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.retention.Horizon;
-import dev.tidings.internal.store.Answers;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.KeptSaga;
 import dev.tidings.internal.store.SagaStore;
@@ -68,7 +67,6 @@ public final class SagaEngine {
             @Nullable SagaWaits waits,
             Sagas views,
             MessageTypes types,
-            Answers answers,
             Horizon horizon,
             MessageFormat format,
             UnitOfWork unitOfWork,
@@ -85,8 +83,8 @@ public final class SagaEngine {
         this.clock = new SagaClock(parts.environment());
         this.ids =
                 new TimeOrderedIds(parts.environment()::now, parts.environment().random());
-        this.contexts = new SagaContexts(
-                parts.answers(), parts.unitOfWork().interception().propagation(), parts.source());
+        this.contexts =
+                new SagaContexts(store, parts.unitOfWork().interception().propagation(), parts.source());
         this.waits = new VersionWaits.Parts(parts.waits(), parts.views(), parts.format(), parts.types(), contexts);
         var working = new SagaProcess.Parts(
                 store,

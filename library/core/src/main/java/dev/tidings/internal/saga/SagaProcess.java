@@ -134,14 +134,13 @@ final class SagaProcess<S extends Record> {
         boolean isKept =
                 reservation.made ? parts.store().change(tx.connection(), kept, entry) : store(kept, entry, message, tx);
         if (!isKept) return false;
-        parts.contexts().keep(id, message, tx);
         carryOut(after, decision.effects(), tx);
         return true;
     }
 
     /** Stores a new instance, unless its key exists. Refuses a start event whose instance may have been deleted. */
     private boolean store(KeptSaga kept, @Nullable Entry entry, Message<?> start, Transaction tx) throws SQLException {
-        if (!parts.store().begin(tx.connection(), kept, entry)) return false;
+        if (!parts.store().begin(tx.connection(), kept, entry, parts.contexts().of(start))) return false;
         parts.horizon().requireRemembered("the start event", start, tx::connection);
         return true;
     }

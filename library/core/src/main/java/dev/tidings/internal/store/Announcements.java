@@ -27,7 +27,7 @@ public interface Announcements {
      * One type that the subscriber of a queue reads.
      *
      * @param application the source, a space, and an id for the set of contracts, so that versions of an application
-     *     stand side by side. Preview 2 writes only the source
+     *     stand side by side
      * @param version the version that the subscriber knows
      * @param contract the text form of {@code tidings contracts}
      * @param since the time of the last renewal

@@ -25,9 +25,15 @@ public interface SagaStore {
      * Stores a new instance in this transaction.
      *
      * @param entry null if the log needs none yet
+     * @param context the propagated extensions of its start event, as text; null if there are none
      * @return false if the name and key already exist
      */
-    boolean begin(Connection transaction, KeptSaga saga, @Nullable Entry entry) throws SQLException;
+    boolean begin(Connection transaction, KeptSaga saga, @Nullable Entry entry, @Nullable String context)
+            throws SQLException;
+
+    /** Returns the context with which an instance has begun; null without one, or without the instance. Takes no lock. */
+    @Nullable
+    String context(Connection transaction, UUID id) throws SQLException;
 
     /**
      * Locks an instance for this transaction. Waits if another transaction has it.

@@ -27,7 +27,6 @@ public record ServicePast(
      *
      * @param origins the classes that had the queue's name as a literal. Preview 5 also records other files
      * @param renamedFrom empty, unless the route has probably replaced one of that queue without saying so
-     * @param isOfEarlierRelease whether only earlier releases have recorded it
      */
     public record Recorded(
             Route route,
@@ -35,17 +34,13 @@ public record ServicePast(
             Set<String> origins,
             String renamedFrom,
             boolean isOfSaga,
-            boolean isOfEarlierRelease,
             boolean isLeaving,
             boolean isCopied,
             boolean isUsed,
             boolean isWanted,
             boolean isRecent) {}
 
-    /**
-     * @param transport empty for an earlier release
-     * @param held the queues that it does not read yet
-     */
+    /** @param held the queues that it does not read yet */
     public record Instance(String name, String transport, Set<String> queues, Set<String> held, boolean isMoving) {
 
         public boolean reads(String queue) {
@@ -71,10 +66,6 @@ public record ServicePast(
 
     public boolean hasStored(String queue, String type) {
         return queues.stored().getOrDefault(queue, Set.of()).contains(type);
-    }
-
-    public List<Instance> ofEarlierReleases() {
-        return others.stream().filter(each -> each.transport().isEmpty()).toList();
     }
 
     public boolean isDeclaredByOthers(String queue) {

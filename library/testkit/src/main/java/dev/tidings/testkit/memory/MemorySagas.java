@@ -39,6 +39,7 @@ final class MemorySagas implements SagaStore, Sagas {
     private final Map<UUID, Row> rows = new LinkedHashMap<>();
     private final Map<Key, UUID> ids = new HashMap<>();
     private final Map<UUID, KeptSaga> uncommitted = new HashMap<>();
+    private final Map<UUID, String> contexts = new HashMap<>();
 
     MemorySagas(MemoryDatabase database, MemoryOutbox outbox) {
         this.database = database;
@@ -67,7 +68,8 @@ final class MemorySagas implements SagaStore, Sagas {
     }
 
     @Override
-    public boolean begin(Connection connection, KeptSaga saga, @Nullable Entry entry) throws SQLException {
+    public boolean begin(Connection connection, KeptSaga saga, @Nullable Entry entry, @Nullable String context)
+            throws SQLException {
         var key = new Key(saga.name(), saga.key());
         return MemoryConnection.write(database, connection, transaction -> {
             keyLocks.take(transaction, key);
@@ -75,6 +77,7 @@ final class MemorySagas implements SagaStore, Sagas {
             var now = database.now();
             var log = entry == null ? List.<SagaTransition>of() : List.of(transition(now, entry, saga, null));
             uncommitted.put(saga.id(), saga);
+            if (context != null) contexts.put(saga.id(), context);
             transaction.add(new MemoryTransaction.Change() {
                 @Override
                 public void commit() {
@@ -86,10 +89,16 @@ final class MemorySagas implements SagaStore, Sagas {
                 @Override
                 public void rollBack() {
                     uncommitted.remove(saga.id());
+                    contexts.remove(saga.id());
                 }
             });
             return true;
         });
+    }
+
+    @Override
+    public @Nullable String context(Connection connection, UUID id) throws SQLException {
+        return MemoryConnection.<@Nullable String>write(database, connection, transaction -> contexts.get(id));
     }
 
     private static SagaTransition transition(Instant now, Entry entry, KeptSaga after, @Nullable String changed) {

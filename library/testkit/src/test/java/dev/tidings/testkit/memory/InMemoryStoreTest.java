@@ -79,7 +79,7 @@ class InMemoryStoreTest implements StoreContract {
         var saga = new KeptSaga(
                 UUID.randomUUID(), "order", 2, "key", SagaStatus.RUNNING, "{}", KeptProgress.NONE, null, "c", 0);
         try (var connection = timed.dataSource().getConnection()) {
-            timed.sagaStore().begin(connection, saga, null);
+            timed.sagaStore().begin(connection, saga, null, null);
 
             now.set(Instant.ofEpochSecond(59));
             assertThat(waits.newestVersion("order")).isEqualTo(3);

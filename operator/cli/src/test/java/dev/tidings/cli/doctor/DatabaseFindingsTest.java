@@ -72,8 +72,9 @@ class DatabaseFindingsTest {
     @Test
     void old_tables_name_the_command_that_updates_them(Parts parts) throws SQLException {
         var schema = parts.freshSchema();
-        parts.execute("create or replace function %s.store_version() returns int language sql immutable as 'select 4'"
-                .formatted(schema));
+        parts.execute(
+                "create or replace function %s.store_last_migration() returns int language sql immutable as 'select 4'"
+                        .formatted(schema));
 
         var outcome = parts.atDatabase().doctor("--schema", schema);
 
@@ -251,7 +252,7 @@ class DatabaseFindingsTest {
         var held = heldBecause == null ? "null, null" : "now() + interval '1 minute', '" + heldBecause + "'";
         parts.execute("""
             insert into %1$s.outbox (lane, id, created_at, must_route, exchange, routing_key, message_id, source, type,
-                                     time, content_type, correlation_id, body, held_until, reason)
+                                     time, media_type, correlation_id, body, held_until, reason)
             values (3, nextval('%1$s.outbox_id_3'), now() - %2$s, true, 'order.events', '%3$s',
                     gen_random_uuid()::text, 'urn:test', '%3$s', now(), 'application/json', 'c', '', %4$s)""".formatted(schema, age, type, held));
     }

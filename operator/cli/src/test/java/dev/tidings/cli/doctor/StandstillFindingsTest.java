@@ -107,7 +107,7 @@ class StandstillFindingsTest {
         var schema = parts.freshSchema();
         parts.execute("""
             insert into %s.scheduled (source, message_id, due_at, lane, must_route, exchange, routing_key, type, time,
-                                      content_type, correlation_id, body)
+                                      media_type, correlation_id, body)
             values ('urn:test', 'm-1', now() - interval '2 hours 1 minute', 3, false, 'order.events', 'order.late',
                     'order.late', now(), 'application/json', 'c', '')""".formatted(schema));
 
@@ -196,7 +196,7 @@ class StandstillFindingsTest {
     private static void held(Parts parts, String schema, String reason) throws SQLException {
         parts.execute("""
             insert into %1$s.outbox (lane, id, must_route, exchange, routing_key, message_id, source, type, time,
-                                     content_type, correlation_id, body, held_until, reason)
+                                     media_type, correlation_id, body, held_until, reason)
             values (3, nextval('%1$s.outbox_id_3'), true, 'order.events', 'order.placed', gen_random_uuid()::text,
                     'urn:test', 'order.placed', now(), 'application/json', 'c', '', now() + interval '1 minute', '%2$s')""".formatted(schema, reason));
     }

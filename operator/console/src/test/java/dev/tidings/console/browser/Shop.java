@@ -176,7 +176,7 @@ final class Shop implements AutoCloseable {
                set first_failure = now() - (70 - id) * interval '1 min', last_failure = now() - (50 - id) * interval '1 min'
              where state = 'DEAD';
             insert into payment_service.outbox (lane, id, subject, must_route, exchange, routing_key, message_id, source,
-                   type, time, content_type, correlation_id, body, held_until, reason, given_up_at)
+                   type, time, media_type, correlation_id, body, held_until, reason, given_up_at)
             select 1, 1000000 + i, '470' || i, true, 'ledger.commands', 'ledger.post', gen_random_uuid(), 'urn:shop:payment-service',
                    'ledger.post', now(), '', '', '{}', 'infinity', 'no queue is bound', now() from generate_series(1, 2) i""");
         console.database()

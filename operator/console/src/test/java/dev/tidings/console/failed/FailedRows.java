@@ -52,7 +52,7 @@ record FailedRows(TestDatabase database, String schema) {
     FailedRows held(int id, boolean isGivenUp) {
         database.execute("""
             insert into %s.outbox (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                   content_type, correlation_id, body, held_until, reason, given_up_at)
+                   media_type, correlation_id, body, held_until, reason, given_up_at)
             values (1, ?, 'order-7', true, 'payment.commands', 'payment.charge', ?, '/orders', 'payment.charge', now(), '', '',
                     '{}', case when ? then 'infinity' else now() + interval '1 minute' end, 'no queue is bound',
                     case when ? then now() end)""".formatted(schema), id, "m" + id, isGivenUp, isGivenUp);
@@ -62,7 +62,7 @@ record FailedRows(TestDatabase database, String schema) {
     FailedRows scheduled(int count) {
         database.execute("""
             insert into %s.scheduled (source, message_id, due_at, lane, subject, must_route, exchange, routing_key, type, time,
-                   content_type, correlation_id, body)
+                   media_type, correlation_id, body)
             select '/orders', 'm' || i, now() + interval '1 day', 1, 'order-' || i, false, 'order.events', 'order.expired',
                    'order.expired', now(), '', 'c', '{}' from generate_series(1, ?) i""".formatted(schema), count);
         return this;

@@ -27,11 +27,11 @@ record FindRows(TestDatabase database) {
     /** Adds as many rows to the outbox, the schedule and the sagas, with the word in each body and state. */
     FindRows others(int count, String word) {
         database.execute("""
-            insert into orders.outbox (lane, id, must_route, exchange, routing_key, message_id, source, type, time, content_type,
+            insert into orders.outbox (lane, id, must_route, exchange, routing_key, message_id, source, type, time, media_type,
                                        correlation_id, body)
             select i %% 4, i, false, 'e', 'k', 'out-' || i, '/orders', 'bill.due', now(), '', 'c', '%2$s' from generate_series(1, %1$d) i;
             insert into orders.scheduled (source, message_id, due_at, lane, must_route, exchange, routing_key, type, time,
-                                          content_type, correlation_id, body)
+                                          media_type, correlation_id, body)
             select '/orders', 'later-' || i, now(), 1, false, 'e', 'k', 'bill.late', now(), '', 'c', '%2$s' from generate_series(1, %1$d) i;
             insert into orders.saga (id, name, version, key, status, state, progress, correlation_id)
             select lpad(to_hex(i), 32, '0')::uuid, 'refund', 1, 'r-' || i, 'STUCK', '{"to": "%2$s"}', '{}', 'c'

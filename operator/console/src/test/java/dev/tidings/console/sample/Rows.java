@@ -14,7 +14,7 @@ public record Rows(TestConsole console, String schema) {
         if (!schema.equals(TestConsole.ORDERS)) console.addService(schema);
         return new Rows(console, schema).execute("""
             update %s.outbox_lane set owner = 'test', expires_at = now() + interval '1 day';
-            insert into %s.outbox_relay values ('test', now() + interval '1 day')""");
+            insert into %s.outbox_relay values ('test', now() + interval '1 day', false)""");
     }
 
     /** Loads a page until all servers have answered, as a browser does. */

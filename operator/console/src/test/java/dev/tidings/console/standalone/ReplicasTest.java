@@ -122,7 +122,7 @@ class ReplicasTest {
         console.database().execute("""
             drop table orders.outbox_route, orders.outbox_unrouted, orders.service_topology, orders.archive_place,
                        orders.archive_loss, orders.archive_outside, orders.operator_note;
-            create or replace function orders.store_version() returns int language sql as 'select 29'""");
+            create or replace function orders.store_last_migration() returns int language sql as 'select 29'""");
         var replica = start(TestConsole.TOKEN, console.database());
 
         assertThatThrownBy(replica::loginLink)

@@ -69,7 +69,7 @@ public final class Archive {
                      limit 1) is null)
         select u.id, later.*
           from (select id from absent except select message_id from {schema}.outbox where exists (select from absent)) u
-          left join lateral (select type, subject, %s from {schema}.archive where message_id = u.id limit 1) later on true""".formatted(markIn("content_type"));
+          left join lateral (select type, subject, %s from {schema}.archive where message_id = u.id limit 1) later on true""".formatted(markIn("coalesce(headers::text, '')"));
 
     private static final String BLANK = """
         update {schema}.archive set body = null

@@ -23,7 +23,7 @@ final class InboxRows {
         var born = TimeOrderedIds.timeOf(key.id());
         if (key.time().equals(born)) return List.of(key);
         var times = new LinkedHashSet<Instant>();
-        times.add(key.time()); // for the retention, and for instances of release 9e1fd961
+        times.add(key.time()); // for the retention
         if (born != null) times.add(born);
         // The partition of another day may be dropped between the commits of two copies.
         if (born == null || !born.truncatedTo(DAYS).equals(key.time().truncatedTo(DAYS)))

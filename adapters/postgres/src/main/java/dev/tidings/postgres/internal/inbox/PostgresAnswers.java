@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresAnswers implements Answers {
 
     private static final String OPEN =
-            "select begun, done_type, done, undone_type, undone, round from {schema}.lock_participation(?, ?)";
+            "select begun, done_type, done, undone_type, undone, round from {schema}.saga_participation_lock(?, ?)";
 
     private static final String KEEP = """
         insert into {schema}.saga_participation (saga, step, begun, done_type, done, undone_type, undone, round)

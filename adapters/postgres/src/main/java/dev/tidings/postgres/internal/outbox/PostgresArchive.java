@@ -40,7 +40,7 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
     private static final String ADD = """
         insert into {schema}.archive
         select ?, -1, ?, clock_timestamp(), ?, ?, ?, ?, ?, ?, ?, m.type, ?, ?, ?, ?, ?,
-               case when m.type <> all(s.without_bodies) then ?::bytea end
+               case when m.type <> all(s.without_bodies) then ?::bytea end, ?::json
           from (select ?::text) m (type) left join {schema}.archive_state s on true
             on conflict do nothing""";
 
@@ -135,11 +135,12 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
         statement.setString(++i, properties.messageId());
         statement.setString(++i, properties.appId());
         SqlTimes.setTime(statement, ++i, requireNonNull(properties.timestamp()));
-        statement.setString(++i, OutboxHeaders.withContentType(properties));
+        statement.setString(++i, properties.contentType());
         statement.setString(++i, properties.correlationId());
         statement.setString(++i, properties.text(Correlation.TRACEPARENT));
         statement.setString(++i, properties.text(Correlation.TRACESTATE));
         statement.setBytes(++i, direct.isPromised() ? message.body() : null);
+        statement.setString(++i, OutboxHeaders.json(properties));
         statement.setString(++i, properties.type());
     }
 

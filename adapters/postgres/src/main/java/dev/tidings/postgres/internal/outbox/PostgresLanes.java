@@ -31,25 +31,24 @@ public final class PostgresLanes implements Lanes {
      */
     private static final String RENEW = """
         with me as (
-            insert into {schema}.outbox_relay (owner, expires_at, shares, knows_reservations)
-            values (?, clock_timestamp() + ? * interval '1 ms', ?, true)
-            on conflict (owner) do update set expires_at = excluded.expires_at, shares = excluded.shares
-            returning owner, shares),
+            insert into {schema}.outbox_relay (owner, expires_at, is_behind)
+            values (?, clock_timestamp() + ? * interval '1 ms', ?)
+            on conflict (owner) do update set expires_at = excluded.expires_at, is_behind = excluded.is_behind
+            returning owner, is_behind),
         gone as (
             delete from {schema}.outbox_relay where expires_at < clock_timestamp() - interval '1 minute' returning owner),
         held as (
             update {schema}.outbox_lane set expires_at = clock_timestamp() + ? * interval '1 ms'
              where owner = ? and expires_at > clock_timestamp()
             returning lane, epoch)
-        select alive.others + 1 as owners, alive.shares, alive.has_old_relay, held.lane, held.epoch,
+        select alive.others + 1 as owners, alive.shares, held.lane, held.epoch,
                {server} as server, pg_postmaster_start_time() as started_at,
                (select string_agg(gone.owner, ', ') from gone where gone.owner <> me.owner) as gone,
                exists (select from {schema}.outbox_lane l
                         where l.lane = 0 and l.owner <> me.owner and l.expires_at > clock_timestamp()) as stands_by
           from me
          cross join lateral (select count(*) filter (where r.owner <> me.owner) as others,
-                                    bool_or(not r.knows_reservations) as has_old_relay,
-                                    bool_or(r.shares and (r.owner <> me.owner or me.shares)) as shares
+                                    bool_or(r.is_behind and (r.owner <> me.owner or me.is_behind)) as shares
                                from {schema}.outbox_relay r where r.expires_at > clock_timestamp()) alive
           left join held on true""";
 
@@ -114,7 +113,7 @@ public final class PostgresLanes implements Lanes {
         });
     }
 
-    /** Returns the server of the last renewal. Null if that has found a relay that would send reserved rows too. */
+    /** Returns the server of the last renewal. Null before the first one. */
     @Nullable
     Server reservingOn() {
         return reservingOn;
@@ -129,9 +128,8 @@ public final class PostgresLanes implements Lanes {
                 owners = rows.getInt("owners");
                 if (rows.isFirst()) reportGone(rows.getString("gone"));
                 if (rows.isFirst())
-                    reservingOn = rows.getBoolean("has_old_relay")
-                            ? null
-                            : new Server(rows.getLong("server"), requireNonNull(SqlTimes.instant(rows, "started_at")));
+                    reservingOn =
+                            new Server(rows.getLong("server"), requireNonNull(SqlTimes.instant(rows, "started_at")));
                 if (rows.getBoolean("shares")) share = Math.ceilDiv(Lane.COUNT, owners);
                 else share = rows.getBoolean("stands_by") ? 0 : Lane.COUNT;
                 int lane = rows.getInt("lane");

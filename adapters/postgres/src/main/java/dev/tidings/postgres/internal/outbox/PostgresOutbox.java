@@ -37,9 +37,9 @@ public final class PostgresOutbox implements ReservingOutbox {
     private static final String INSERT = """
         insert into {schema}.outbox
                (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                content_type, correlation_id, traceparent, tracestate, body)
+                media_type, correlation_id, traceparent, tracestate, body, headers)
         values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
-                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::json)""";
 
     /** As {@link #INSERT}. Returning a column would need a further right. */
     private static final String RESERVE = """
@@ -47,9 +47,9 @@ public final class PostgresOutbox implements ReservingOutbox {
             select {schema}.outbox_is_next(case when pg_postmaster_start_time() = ? then ? end, ?, ?::regclass, ?, ?, ?))
         insert into {schema}.outbox
                (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                content_type, correlation_id, traceparent, tracestate, body, ticket, reserved_until)
+                media_type, correlation_id, traceparent, tracestate, body, headers, ticket, reserved_until)
         values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
-                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
+                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::json, ?,
                 case when (table verdict) then clock_timestamp() + interval '%d ms' end)
         returning case when (table verdict) then currval(?::regclass) end""".formatted(LASTS.toMillis());
 
@@ -60,9 +60,9 @@ public final class PostgresOutbox implements ReservingOutbox {
                                                             ?, ?::regclass, ?, ?, ?) end)
         insert into {schema}.outbox
                (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                content_type, correlation_id, traceparent, tracestate, body, ticket, reserved_until)
+                media_type, correlation_id, traceparent, tracestate, body, headers, ticket, reserved_until)
         values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
-                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, clock_timestamp() + interval '%d ms')
+                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::json, ?, clock_timestamp() + interval '%d ms')
         returning case when (table verdict) then 1 else -1 end * currval(?::regclass)""".formatted(LASTS.toMillis());
 
     private final Database database;
@@ -198,11 +198,12 @@ public final class PostgresOutbox implements ReservingOutbox {
         statement.setString(++i, properties.appId());
         statement.setString(++i, properties.type());
         SqlTimes.setTime(statement, ++i, Objects.requireNonNull(properties.timestamp(), "timestamp"));
-        statement.setString(++i, OutboxHeaders.withContentType(properties));
+        statement.setString(++i, properties.contentType());
         statement.setString(++i, properties.correlationId());
         statement.setString(++i, (String) properties.headers().get(Correlation.TRACEPARENT));
         statement.setString(++i, (String) properties.headers().get(Correlation.TRACESTATE));
         statement.setBytes(++i, message.body());
+        statement.setString(++i, OutboxHeaders.json(properties));
         return i;
     }
 }

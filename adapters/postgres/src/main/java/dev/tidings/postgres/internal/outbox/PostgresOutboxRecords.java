@@ -1,6 +1,5 @@
 package dev.tidings.postgres.internal.outbox;
 
-import dev.tidings.Correlation;
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.store.OutboxRecord;
@@ -24,7 +23,6 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -209,7 +207,7 @@ public final class PostgresOutboxRecords implements OutboxRecords, Port.Provider
 
     static OutgoingMessage messageIn(ResultSet row) throws SQLException {
         var properties = new MessageProperties(
-                row.getString("content_type"),
+                row.getString("media_type"),
                 null,
                 row.getString("message_id"),
                 row.getString("correlation_id"),
@@ -217,12 +215,9 @@ public final class PostgresOutboxRecords implements OutboxRecords, Port.Provider
                 row.getString("type"),
                 row.getString("source"),
                 row.getObject("time", OffsetDateTime.class).toInstant(),
-                trace(row.getString("traceparent"), row.getString("tracestate")));
+                OutboxHeaders.in(row));
         return new OutgoingMessage(
-                row.getString("exchange"),
-                row.getString("routing_key"),
-                OutboxHeaders.unpacked(properties),
-                row.getBytes("body"));
+                row.getString("exchange"), row.getString("routing_key"), properties, row.getBytes("body"));
     }
 
     private static OutboxRecord record(ResultSet row) throws SQLException {
@@ -236,13 +231,6 @@ public final class PostgresOutboxRecords implements OutboxRecords, Port.Provider
                 row.getBoolean("held"),
                 row.getInt("attempts"),
                 Duration.ofMillis(row.getLong("age_ms")));
-    }
-
-    private static Map<String, Object> trace(@Nullable String parent, @Nullable String state) {
-        if (parent == null) return Map.of();
-        return state == null
-                ? Map.of(Correlation.TRACEPARENT, parent)
-                : Map.of(Correlation.TRACEPARENT, parent, Correlation.TRACESTATE, state);
     }
 
     @Override

@@ -18,7 +18,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 record PostgresRoutes(Database database, Schema schema) implements RouteRecords {
 
     private static final String REPORT = "select * from {schema}.outbox_routes_report(?::jsonb)";
-    private static final String KEEP = "select {schema}.outbox_unrouted_keep(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String KEEP =
+            "select {schema}.outbox_unrouted_keep(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::json)";
     private static final String UPKEEP = "select {schema}.outbox_routes_upkeep()";
 
     private static final String INHERIT = """
@@ -88,11 +89,12 @@ record PostgresRoutes(Database database, Schema schema) implements RouteRecords 
         statement.setString(++i, properties.appId());
         statement.setString(++i, properties.type());
         SqlTimes.setTime(statement, ++i, requireNonNull(properties.timestamp()));
-        statement.setString(++i, OutboxHeaders.withContentType(properties));
+        statement.setString(++i, properties.contentType());
         statement.setString(++i, properties.correlationId());
         statement.setString(++i, properties.text(Correlation.TRACEPARENT));
         statement.setString(++i, properties.text(Correlation.TRACESTATE));
         statement.setBytes(++i, message.body());
+        statement.setString(++i, OutboxHeaders.json(properties));
     }
 
     @Override

@@ -23,8 +23,8 @@ public final class PostgresSchedule implements Schedule {
     private static final String ADD = """
         insert into {schema}.scheduled
                (source, message_id, due_at, lane, subject, must_route, exchange, routing_key, type, time,
-                content_type, correlation_id, traceparent, tracestate, body)
-        values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                media_type, correlation_id, traceparent, tracestate, body, headers)
+        values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::json)
         on conflict do nothing""";
 
     private static final String CANCEL = "select {schema}.scheduled_cancel(?, ?)";
@@ -73,11 +73,12 @@ public final class PostgresSchedule implements Schedule {
             statement.setString(++i, message.routingKey());
             statement.setString(++i, properties.type());
             SqlTimes.setTime(statement, ++i, requireNonNull(properties.timestamp(), "timestamp"));
-            statement.setString(++i, OutboxHeaders.withContentType(properties));
+            statement.setString(++i, properties.contentType());
             statement.setString(++i, properties.correlationId());
             statement.setString(++i, properties.text(Correlation.TRACEPARENT));
             statement.setString(++i, properties.text(Correlation.TRACESTATE));
             statement.setBytes(++i, message.body());
+            statement.setString(++i, OutboxHeaders.json(properties));
             return statement.executeUpdate() == 1;
         }
     }

@@ -1,6 +1,5 @@
 package dev.tidings.postgres.internal.retention;
 
-import dev.tidings.internal.saga.SagaContexts;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,18 +13,11 @@ final class IdSweep implements PostgresRetention.Sweep {
 
     private static final int PAGE = 1_000;
 
-    /** The context of a saga stays as long as the saga, which may be stuck for longer than the retention. */
-    private static final String DELETE_ANSWER = """
-        delete from {schema}.saga_participation p
-         where p.saga = ? and p.step = ?
-           and case when p.step = '{context}'
-                    then (select s.version from {schema}.saga_find(p.saga::uuid) s where s.version > 0) is null
-                    else true end""".replace("{context}", SagaContexts.STEP);
-
     /** The texts of UUIDv7 sort by their time, so the walk ends at the horizon. */
-    private static final Table ANSWERS = new Table("""
+    private static final Table ANSWERS =
+            new Table("""
         select saga, step from {schema}.saga_participation
-         where (saga, step) > (?, ?) and saga < '{horizon}' order by saga, step limit ?""", DELETE_ANSWER, 2, 0);
+         where (saga, step) > (?, ?) and saga < '{horizon}' order by saga, step limit ?""", "delete from {schema}.saga_participation where saga = ? and step = ?", 2, 0);
 
     private static final Table APPENDS = new Table(
             """

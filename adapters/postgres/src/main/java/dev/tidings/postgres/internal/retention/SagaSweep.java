@@ -35,7 +35,7 @@ final class SagaSweep implements PostgresRetention.Sweep {
     private static final String EMPTY = """
         with emptied as (update {schema}.saga
                             set version = 0, state = '{}', progress = '{"steps": []}', reason = null, due_at = null,
-                                request = null, request_reason = null
+                                request = null, request_reason = null, context = null
                           where id = any(array(select id from {schema}.saga where id = any(?) for update skip locked))
                       returning id),
         waits as (delete from {schema}.saga_wait where saga = any(array(select id from emptied)))

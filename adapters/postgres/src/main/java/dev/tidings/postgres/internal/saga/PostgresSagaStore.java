@@ -34,7 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresSagaStore implements SagaStore {
 
     private static final String BEGIN =
-            "select {schema}.saga_begin(?, ?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?)";
+            "select {schema}.saga_begin(?, ?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?, ?)";
+
+    private static final String CONTEXT = "select context from {schema}.saga_find(?::uuid)";
 
     private static final String LOCK = "select * from {schema}.saga_lock(?, ?)";
 
@@ -84,6 +86,7 @@ public final class PostgresSagaStore implements SagaStore {
 
     private final Database database;
     private final String begin;
+    private final String context;
     private final String lock;
     private final String lockAll;
     private final String change;
@@ -99,6 +102,7 @@ public final class PostgresSagaStore implements SagaStore {
     public PostgresSagaStore(Database database, Schema schema) {
         this.database = database;
         this.begin = schema.in(BEGIN);
+        this.context = schema.in(CONTEXT);
         this.lock = schema.in(LOCK);
         this.lockAll = schema.in(LOCK_ALL);
         this.change = schema.in(CHANGE);
@@ -112,7 +116,8 @@ public final class PostgresSagaStore implements SagaStore {
     }
 
     @Override
-    public boolean begin(Connection transaction, KeptSaga saga, @Nullable Entry entry) throws SQLException {
+    public boolean begin(Connection transaction, KeptSaga saga, @Nullable Entry entry, @Nullable String context)
+            throws SQLException {
         try (var statement = transaction.prepareStatement(begin)) {
             int i = 0;
             statement.setObject(++i, saga.id());
@@ -123,7 +128,18 @@ public final class PostgresSagaStore implements SagaStore {
             statement.setString(++i, saga.correlationId());
             i = bindCause(statement, i, entry);
             statement.setString(++i, entry == null ? null : entry.steps());
+            statement.setString(++i, context);
             return isTrue(statement);
+        }
+    }
+
+    @Override
+    public @Nullable String context(Connection transaction, UUID id) throws SQLException {
+        try (var statement = transaction.prepareStatement(context)) {
+            statement.setObject(1, id);
+            try (var row = statement.executeQuery()) {
+                return row.next() ? row.getString(1) : null;
+            }
         }
     }
 

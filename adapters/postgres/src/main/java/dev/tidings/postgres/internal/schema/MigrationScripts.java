@@ -48,7 +48,8 @@ public final class MigrationScripts {
             "V29__archive.sql",
             "V30__routes.sql",
             "V31__audit_evidence.sql",
-            "V32__work_due.sql");
+            "V32__work_due.sql",
+            "V33__one_stop.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema
@@ -81,7 +82,9 @@ public final class MigrationScripts {
         begin
             set local idle_in_transaction_session_timeout to '30s';
             perform pg_advisory_xact_lock(hashtext('migrate tidings {schema}'));
-            if exists (select from pg_proc where pronamespace = to_regnamespace('{schema}') and proname = 'store_version') then
+            if exists (select from pg_proc where pronamespace = to_regnamespace('{schema}') and proname = 'store_last_migration') then
+                version := {schema}.store_last_migration();
+            elsif exists (select from pg_proc where pronamespace = to_regnamespace('{schema}') and proname = 'store_version') then
                 version := {schema}.store_version();
             elsif to_regproc('{schema}.inbox_sighting') is not null then
                 version := {format 1};

@@ -18,10 +18,11 @@ import java.util.List;
 /** A check that the database has the tables of this version, and that the role may use them. */
 public final class TablesCheck {
 
-    /** Selects the function that tells the version, or the one that only format 1 has. */
+    /** Selects the functions that tell the version since and before migration 33, and the one that only format 1 has. */
     private static final String VERSION_MARKS = """
         select proname from pg_proc
-         where pronamespace = to_regnamespace(?) and proname in ('store_version', 'inbox_sighting')""";
+         where pronamespace = to_regnamespace(?)
+           and proname in ('store_last_migration', 'store_version', 'inbox_sighting')""";
 
     /** Reads the catalogue, because every role may do so. */
     private static final String TABLES_THERE = """
@@ -105,9 +106,10 @@ public final class TablesCheck {
     /** Returns the number of the last migration that has run; 0 if it is unknown. */
     private int version(Connection connection) throws SQLException {
         var marks = SqlTexts.strings(connection, VERSION_MARKS, schema.name());
-        if (!marks.contains("store_version")) return marks.isEmpty() ? 0 : MigrationScripts.FORMAT_1;
+        var function = marks.contains("store_last_migration") ? "store_last_migration" : "store_version";
+        if (!marks.contains(function)) return marks.isEmpty() ? 0 : MigrationScripts.FORMAT_1;
         try (var statement = connection.createStatement();
-                var row = statement.executeQuery(schema.in("select {schema}.store_version()"))) {
+                var row = statement.executeQuery(schema.in("select {schema}." + function + "()"))) {
             return row.next() ? row.getInt(1) : 0;
         }
     }

@@ -96,7 +96,6 @@ public final class PostgresChanges implements ChangeRecords {
                 texts(row, "origins"),
                 text(row, "renamed_from"),
                 row.hasNonNull("saga"),
-                !row.hasNonNull("origins"),
                 row.path("is_leaving").asBoolean(),
                 row.path("is_copied").asBoolean(),
                 row.path("is_used").asBoolean(),

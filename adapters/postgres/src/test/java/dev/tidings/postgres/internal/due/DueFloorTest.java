@@ -47,7 +47,7 @@ class DueFloorTest {
         var schedule = shared.get().store().outbox().schedule();
 
         assertFoundOnlyByAFullSearch("scheduled", """
-            (source, message_id, due_at, lane, must_route, exchange, routing_key, type, time, content_type, correlation_id, body)
+            (source, message_id, due_at, lane, must_route, exchange, routing_key, type, time, media_type, correlation_id, body)
             values ('urn:test', 'm', '2020-01-01', 3, false, 'e', 'k', 't', now(), 'application/json', 'c', '')""", () -> schedule.move(10).count() > 0);
     }
 

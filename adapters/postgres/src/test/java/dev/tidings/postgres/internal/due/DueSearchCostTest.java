@@ -79,7 +79,7 @@ class DueSearchCostTest {
     void a_move_does_not_read_future_scheduled_messages() throws SQLException {
         world.execute("""
             insert into {schema}.scheduled
-                   (source, message_id, due_at, lane, subject, must_route, exchange, routing_key, type, time, content_type,
+                   (source, message_id, due_at, lane, subject, must_route, exchange, routing_key, type, time, media_type,
                     correlation_id, body)
             select 'urn:tidings:test', 'm' || i, now() + interval '1 day', i % 64, 's' || i, false, 'thing.events',
                    'thing.moved', 'thing.moved', now(), 'application/json', 'c', convert_to(repeat('x', 500), 'UTF8')

@@ -113,7 +113,7 @@ class TrendsTest {
 
     @Test
     void counts_are_partial_while_an_instance_of_an_earlier_release_runs() throws SQLException {
-        world.execute("insert into {schema}.outbox_relay values ('old', now() + interval '1 hour')");
+        world.execute("insert into {schema}.outbox_relay values ('silent', now() + interval '1 hour', false)");
 
         report("one", 1, Duration.ZERO);
 

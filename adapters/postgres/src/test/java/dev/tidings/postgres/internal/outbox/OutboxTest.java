@@ -81,10 +81,10 @@ class OutboxTest {
                     }
             }));
         }
-        world.execute("insert into {schema}.outbox_relay values ('earlier release', 'infinity')");
+        world.execute("insert into {schema}.outbox_relay values ('behind', 'infinity', true)");
         var second = world.start(application -> application.types(Moved.class));
         await().until(() -> world.count("select count(distinct owner) from {schema}.outbox_lane") == 2);
-        world.execute("delete from {schema}.outbox_relay where owner = 'earlier release'");
+        world.execute("delete from {schema}.outbox_relay where owner = 'behind'");
         second.close();
         for (var writer : writers) writer.join();
 

@@ -102,17 +102,6 @@ class ReservationsTest {
     }
 
     @Test
-    void nobody_reserves_while_a_relay_of_an_earlier_release_runs() throws SQLException {
-        world.execute("insert into {schema}.outbox_relay (owner, expires_at) values ('old', 'infinity')");
-        renew();
-        assertThat(wouldGrant(null, 1, 1)).isFalse();
-
-        world.execute("update {schema}.outbox_relay set expires_at = now()");
-        renew();
-        assertThat(wouldGrant(null, 1, 1)).isTrue();
-    }
-
-    @Test
     void a_settlement_changes_neither_a_row_that_has_got_the_id_again_nor_a_held_one() throws SQLException {
         var lost = reserve("chair", 10, 10);
         world.execute("delete from {schema}.outbox; alter sequence " + SEQUENCE + " restart");

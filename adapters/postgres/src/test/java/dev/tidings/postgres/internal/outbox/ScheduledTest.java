@@ -61,7 +61,7 @@ class ScheduledTest {
         for (var id : List.of("m1", "m2")) world.execute("""
                     insert into {schema}.scheduled
                            (source, message_id, due_at, lane, subject, must_route, exchange, routing_key, type, time,
-                            content_type, correlation_id, body)
+                            media_type, correlation_id, body)
                     values ('s', '%s', now() - interval '1 minute', 0, 'x', false, 'e', 'k', 't', now(), 'c', 'c', '')
                     """.formatted(id));
         try (var other = world.dataSource().getConnection()) {

@@ -261,11 +261,11 @@ class LeastPrivilegesTest implements StoreContract {
     @Test
     @Tag("sample")
     void the_start_names_a_missing_right_on_the_version() throws SQLException {
-        revoke("all on function " + schema.name() + ".store_version() from public, " + SERVICE);
+        revoke("all on function " + schema.name() + ".store_last_migration() from public, " + SERVICE);
 
         assertThatThrownBy(() -> schema.store().verify())
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContainingAll("store_version", "docs/operations/least-privileges.md");
+                .hasMessageContainingAll("store_last_migration", "docs/operations/least-privileges.md");
     }
 
     @Test

@@ -33,7 +33,7 @@ final class SchemaReference {
             new Subject("archive", "The archive of sent messages, for the audit and the repair.", "archive"),
             new Subject("schedule", "Scheduled and recurring messages.", "scheduled|recurrence"),
             new Subject("retries", "Retries, dead letters and pauses.", "unhandled|(try_)?lock_subject|subscription"),
-            new Subject("sagas", "Sagas and their participants.", "saga|lock_participation"),
+            new Subject("sagas", "Sagas and their participants.", "saga"),
             new Subject("projections", "Projections of the event store.", "event_(project|definition|parked|backlogs)"),
             new Subject("events", "The event store.", "event"),
             new Subject("personal-data", "The keys of personal data.", "personal"),
@@ -44,8 +44,8 @@ final class SchemaReference {
             new Subject(
                     "operations",
                     "Troubles, the history of messages, bulk jobs and the audit trail.",
-                    "operat|message_history|instance_trouble|troubles|needs_attention|backlogs"),
-            new Subject("store", "Functions for the whole schema.", "store|hint_planner|work_due"));
+                    "operat|message_history|instance_trouble|troubles|backlogs"),
+            new Subject("store", "Functions for the whole schema.", "store|work_due"));
 
     private SchemaReference() {}
 

@@ -74,13 +74,13 @@ class SchemaUpgradeTest {
     }
 
     @Test
-    void new_functions_and_procedures_get_the_search_path_of_format_1() throws Exception {
+    void new_functions_get_the_search_path_of_format_1() throws Exception {
         world.execute("alter function {schema}.outbox_claim set search_path to {schema}, audit");
 
         world.store().migrate().verify();
 
         assertThat(world.texts("select proname from pg_proc where 'search_path={schema}, audit' = any(proconfig)"))
-                .contains("outbox_claim", "saga_timers", "hint_planner");
+                .contains("outbox_claim", "saga_timers");
     }
 
     @Test

@@ -102,7 +102,7 @@ class StoreCheckTest {
 
     @Test
     void tables_of_a_newer_version_are_accepted() throws SQLException {
-        world.execute("create or replace function {schema}.store_version() returns int language sql immutable as"
+        world.execute("create or replace function {schema}.store_last_migration() returns int language sql immutable as"
                 + " 'select " + (MigrationScripts.LATEST + 1) + "'");
 
         assertThatCode(() -> start(world.store())).doesNotThrowAnyException();
@@ -178,14 +178,15 @@ class StoreCheckTest {
 
     @Test
     void tables_without_a_version_count_as_not_migrated() throws SQLException {
-        world.execute("drop function {schema}.store_version");
+        world.execute("drop function {schema}.store_last_migration, {schema}.store_version");
 
         assertThatThrownBy(world.store()::verify).isInstanceOf(MissingTablesException.class);
     }
 
     @Test
     void an_unexpected_failure_of_the_check_keeps_its_cause() throws SQLException {
-        world.execute("create or replace function {schema}.store_version() returns int language sql as 'select 1 / 0'");
+        world.execute(
+                "create or replace function {schema}.store_last_migration() returns int language sql as 'select 1 / 0'");
 
         assertThatThrownBy(world.store()::verify)
                 .isInstanceOf(StoreException.class)

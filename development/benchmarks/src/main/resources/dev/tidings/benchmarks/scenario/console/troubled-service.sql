@@ -64,7 +64,7 @@ select bench.id(6, i)::uuid, 1, 'order.placed', bench.id(2, i), 'RUNNING', 'good
   from generate_series(1, 10 * {unit}) i
 
 insert into {schema}.scheduled
-    (source, message_id, due_at, lane, subject, must_route, exchange, routing_key, type, time, content_type, correlation_id, body)
+    (source, message_id, due_at, lane, subject, must_route, exchange, routing_key, type, time, media_type, correlation_id, body)
 select 'urn:shop', bench.id(7, i), now() + interval '1 day' + i * interval '1 second', i % 64, 'order-' || i, false,
        'order.events', 'order.reminded', 'order.reminded', now(), 'application/cloudevents+json', bench.id(0, i), bench.body(i)
   from generate_series(1, 5 * {unit}) i
@@ -76,7 +76,7 @@ select now() - interval '300 days' * (1 - i / (5.0::float8 * {unit})), 'operator
 
 -- Of 10 rows, 4 are held and 1 is given up.
 insert into {schema}.outbox (lane, id, created_at, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                             content_type, correlation_id, body, held_until, reason, attempts, given_up_at)
+                             media_type, correlation_id, body, held_until, reason, attempts, given_up_at)
 select i % 64, i, now() - interval '1 hour', 'order-' || i, i % 10 < 5, 'order.commands', 'order.pack', bench.id(8, i),
        'urn:shop', 'order.pack', now(), 'application/cloudevents+json', bench.id(0, i), bench.body(i),
        case when i % 10 = 0 then 'infinity' when i % 10 < 5 then now() + interval '1 hour' end,

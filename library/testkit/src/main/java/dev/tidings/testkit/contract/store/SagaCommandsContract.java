@@ -133,7 +133,7 @@ interface SagaCommandsContract {
         var id = SagaIds.next();
         var saga =
                 new KeptSaga(id, "contract", 1, id.toString(), status, "{\"a\": 1}", KeptProgress.NONE, null, "c", 0);
-        transact(fixture(), connection -> sagaStore().begin(connection, saga, null));
+        transact(fixture(), connection -> sagaStore().begin(connection, saga, null, null));
         return id;
     }
 

@@ -103,7 +103,7 @@ interface SagaContract {
     default void a_saga_can_begin_and_end_in_one_transaction() throws Exception {
         var saga = fresh("key");
         transact(fixture(), connection -> {
-            store().begin(connection, saga, null);
+            store().begin(connection, saga, null, null);
             return store().change(connection, completed(saga), new Entry("begun", null, null, "all at once"));
         });
 
@@ -557,7 +557,7 @@ interface SagaContract {
     }
 
     private boolean beginning(Connection connection, KeptSaga saga) throws SQLException {
-        return store().begin(connection, saga, new Entry("begun", null, null, ""));
+        return store().begin(connection, saga, new Entry("begun", null, null, ""), null);
     }
 
     private boolean changed(KeptSaga saga, @Nullable Entry entry) throws Exception {

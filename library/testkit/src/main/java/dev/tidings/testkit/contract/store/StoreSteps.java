@@ -127,7 +127,7 @@ public final class StoreSteps {
         @Nullable String reason = status == SagaStatus.STUCK ? "the bank keeps the money" : null;
         var progress = new KeptProgress(false, null, null, reason, List.of());
         var saga = new KeptSaga(id, name, 1, id.toString(), status, "{}", progress, due, "correlation", 0);
-        transact(fixture, connection -> fixture.store().sagaStore().begin(connection, saga, null));
+        transact(fixture, connection -> fixture.store().sagaStore().begin(connection, saga, null, null));
         return id;
     }
 

@@ -70,7 +70,7 @@ final class WaitSteps {
         var id = SagaIds.next();
         var saga = new KeptSaga(
                 id, "order", 1, id.toString(), SagaStatus.RUNNING, "{}", KeptProgress.NONE, null, "correlation", 0);
-        fixture.store().sagaStore().begin(transaction, saga, start);
+        fixture.store().sagaStore().begin(transaction, saga, start, null);
         return id;
     }
 

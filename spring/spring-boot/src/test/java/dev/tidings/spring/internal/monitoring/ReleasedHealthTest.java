@@ -49,7 +49,7 @@ class ReleasedHealthTest {
                                                exchange, routing_key, properties, body)
                 values ('mails', 'DEAD', false, 1, 1, now(), now(), 'handler-failed', '', 'mails', '{}', '');
                 insert into tidings.outbox (lane, id, must_route, exchange, routing_key, message_id, source, type, time,
-                                            content_type, correlation_id, body, held_until, reason)
+                                            media_type, correlation_id, body, held_until, reason)
                 values (3, nextval('tidings.outbox_id_3'), true, 'ship.events', 'ship.sighted', 'm', 'urn:test',
                         'ship.sighted', now(), 'application/json', 'c', '', now() + interval '1 hour', 'refused')""");
             var ofInstance = List.of(

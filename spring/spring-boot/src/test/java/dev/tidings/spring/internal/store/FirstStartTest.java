@@ -69,7 +69,7 @@ class FirstStartTest {
     @Test
     void tables_of_an_unknown_version_do_not_count_as_dropped() {
         start(database.another());
-        database.run("drop function tidings.store_version");
+        database.run("drop function tidings.store_last_migration, tidings.store_version");
 
         assertThat(DroppedTables.in(database.another(), "tidings")).isFalse();
     }
@@ -93,7 +93,10 @@ class FirstStartTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"function tidings.outbox_claim, tidings.store_version", "table tidings.tidings_schema_history"})
+            strings = {
+                "function tidings.outbox_claim, tidings.store_last_migration, tidings.store_version",
+                "table tidings.tidings_schema_history"
+            })
     void dropped_tables_are_not_created_again(String alsoDropped) {
         start(database.another());
         database.run("drop table tidings." + String.join(", tidings.", StoreInspection.tables()) + " cascade");

@@ -38,6 +38,19 @@ class ReleasedTablesTest {
     }
 
     @Test
+    void startup_fails_until_the_old_instance_has_stopped() throws IOException {
+        restore("18ddc02a");
+        database.run("insert into tidings.outbox_relay values ('old', 'infinity')");
+
+        database.under(harbour.application(), 4)
+                .run(context ->
+                        assertThat(context).getFailure().hasMessageContaining("Stop all instances of the service"));
+
+        database.run("delete from tidings.outbox_relay");
+        assertStartsWithAllSagas();
+    }
+
+    @Test
     void startup_continues_after_migrations_by_hand() throws IOException {
         restore("5072611");
         var script = Migrations.script("tidings", 5);
@@ -96,6 +109,6 @@ class ReleasedTablesTest {
         assertThat(database.count("select count(distinct saga) from tidings.saga_step"
                         + " where saga in (select id from tidings.saga where name = 'order')"))
                 .isEqualTo(8);
-        assertThat(database.count("select tidings.store_version()")).isEqualTo(Migrations.latest());
+        assertThat(database.count("select tidings.store_last_migration()")).isEqualTo(Migrations.latest());
     }
 }

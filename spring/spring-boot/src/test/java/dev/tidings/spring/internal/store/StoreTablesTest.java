@@ -111,7 +111,7 @@ class StoreTablesTest {
             database.run(byHand);
             for (int start = 0; start < 2; start++)
                 application().run(context -> assertThat(context).hasNotFailed());
-            assertThat(database.count("select tidings.store_version()")).isEqualTo(Migrations.latest());
+            assertThat(database.count("select tidings.store_last_migration()")).isEqualTo(Migrations.latest());
         }
     }
 

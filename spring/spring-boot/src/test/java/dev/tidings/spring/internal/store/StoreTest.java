@@ -112,7 +112,7 @@ class StoreTest {
             await().until(StoreTest::allLanesAreOwned);
             database.run("update tidings.outbox_lane set owner = 'another', epoch = epoch + 1,"
                     + " expires_at = now() + interval '1 hour'");
-            database.run("insert into tidings.outbox_relay (owner, expires_at) values ('another', 'infinity')");
+            database.run("insert into tidings.outbox_relay values ('another', 'infinity', true)");
             try (var connection = database.another().getConnection();
                     var statement = connection.createStatement()) {
                 statement.execute("listen tidings_outbox");

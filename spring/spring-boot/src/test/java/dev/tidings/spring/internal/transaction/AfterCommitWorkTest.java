@@ -195,7 +195,7 @@ class AfterCommitWorkTest {
         var id = "other" + others.incrementAndGet();
         database.run("""
             insert into tidings.outbox (lane, id, must_route, exchange, routing_key, message_id, source, type, time,
-                                        content_type, correlation_id, body)
+                                        media_type, correlation_id, body)
             values (0, nextval('tidings.outbox_id_0'), false, '', 'outside.queue', '%1$s', 'urn:test', 'log.written', now(),
                     'application/json', '%1$s', '{"id": "%1$s", "timestamp": "2026-01-01T00:00:00Z", "type": "log.written",
                                                   "data": {"entry": "%1$s"}}')""".formatted(id));
