@@ -106,10 +106,6 @@ final class BrokerConsumer {
         return request.isExclusive();
     }
 
-    boolean mayProveTurn() {
-        return isExclusive() && request.session().provesTurns();
-    }
-
     boolean isOpen() {
         return !hasEnded && !consumption.isGivenBack() && hasSession();
     }
@@ -193,7 +189,7 @@ final class BrokerConsumer {
     }
 
     synchronized boolean isLendable() {
-        return hasTurn && request.session().hasShortWays() && isOpen() && !consumption.isClosed();
+        return hasTurn && isOpen() && !consumption.isClosed();
     }
 
     /**

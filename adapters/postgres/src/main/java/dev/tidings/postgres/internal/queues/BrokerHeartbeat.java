@@ -84,7 +84,8 @@ final class BrokerHeartbeat implements BackgroundTask.Pass {
                     kept.listens() ? "" : ". Check that the pooler has free connections to the server");
         server = tables.require(connection);
         tables.refuseMoved(connection);
-        var begun = new BrokerSession(tables.update(connection));
+        tables.update(connection);
+        var begun = new BrokerSession();
         database.callOn(connection, open -> statements.replaceSession(open, ended, begun));
         state.session(begun);
         log.info("connected to {}{}", server, kept.listens() ? "" : "; polling, because of a pooler");

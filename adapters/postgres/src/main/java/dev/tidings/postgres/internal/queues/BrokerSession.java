@@ -12,24 +12,8 @@ final class BrokerSession {
             Duration.ofMillis(LEASE_MILLIS - 500).toNanos();
 
     private final UUID id = UUID.randomUUID();
-    private final int version;
     private long renewedAt = System.nanoTime(); // guarded by this
     private boolean hasEnded; // guarded by this
-
-    /** @param version of the schema, as far as this client may use its functions */
-    BrokerSession(int version) {
-        this.version = version;
-    }
-
-    /** Returns whether the database has the functions for {@link OwnConsumers}. */
-    boolean hasShortWays() {
-        return version >= 2;
-    }
-
-    /** Returns whether it can also prove the turn of an exclusive consumer. */
-    boolean provesTurns() {
-        return version >= 3;
-    }
 
     UUID id() {
         return id;

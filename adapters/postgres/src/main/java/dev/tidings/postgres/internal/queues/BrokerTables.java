@@ -62,7 +62,7 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
         return schema.in(read("V2__own_consumers.sql") + "\n" + read("V3__in_turn.sql"));
     }
 
-    /** Creates or updates the tables. Unlike a start, it fails if it cannot update them. */
+    /** Creates or updates the tables. */
     public void migrate() throws SQLException {
         database.transact(this::createOnce);
         database.transact(this::updateOnce);
@@ -95,25 +95,28 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
                         .getFirst() + ", schema " + schema.name();
     }
 
-    /** Adds the functions of later versions if it may. Returns the version that can be used. They only save time. */
-    int update(Connection connection) throws SQLException {
+    /**
+     * Adds the functions of later versions if it may.
+     *
+     * @throws ConfigurationException if they are missing, or the user may not call them
+     */
+    void update(Connection connection) throws SQLException {
         var versions = database.callOn(connection, this::versions);
+        var why = "";
         try {
             if (isOld(versions) && migrates) versions = database.transact(this::updateOnce);
         } catch (SQLException e) {
             if (BrokerState.isOutage(e)) throw e;
-            log.info("cannot update the queues: {}", BrokerState.reasonOf(e));
+            why = ", and cannot be updated: " + BrokerState.reasonOf(e);
         }
-        int usable = 1;
-        while (versions.contains((usable + 1) + " true")) usable++;
-        if (usable == LATEST) return usable;
-        var remedy = isOld(versions)
-                ? "run the output of: tidings schema --broker --schema {schema} --after " + (versions.size() + 1)
-                : "grant this user execute on all functions in schema {schema}";
-        var advice = "take a slower way. Before the next start, let the queues' owner " + schema.in(remedy);
-        if (usable == 1) log.warn("messages to this instance's own queues {}", advice);
-        else log.info("messages to this instance's own ordered queues {}", advice);
-        return usable;
+        if (isOld(versions))
+            throw new ConfigurationException("The queues in schema " + schema.name() + " are outdated" + why
+                    + schema.in(
+                            ". Let their owner run the output of: tidings schema --broker --schema {schema} --after ")
+                    + (versions.size() + 1));
+        if (versions.stream().anyMatch(version -> version.endsWith("false")))
+            throw new ConfigurationException(schema.in("The database user may not call the functions of the queues."
+                    + " Let their owner grant it execute on all functions in schema {schema}"));
     }
 
     private static boolean isOld(List<String> versions) {

@@ -201,7 +201,7 @@ final class OwnConsumers {
     }
 
     private boolean mayComeInTurn(Publish publish, BrokerConsumer consumer) {
-        return consumer.mayProveTurn()
+        return consumer.isExclusive()
                 && publish.isFirstCopy()
                 && !routeOf(publish.message()).isSharedBy(consumer);
     }

@@ -64,7 +64,7 @@ class EmbeddedQueuesContractTest
             slow.setAutoCommit(false);
             var publish = Publish.of(names.message("late"));
             new BrokerStatements(new Schema(PostgresBroker.DEFAULT_SCHEMA))
-                    .publish(slow, new BrokerSession(3), List.of(publish), List.of());
+                    .publish(slow, new BrokerSession(), List.of(publish), List.of());
 
             var afterwards = CompletableFuture.supplyAsync(() -> {
                 admin.rebind(names.topology().bindings(), Set.of());

@@ -2,6 +2,7 @@ package dev.tidings.postgres.internal.queues;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -276,22 +277,6 @@ class OwnConsumersTest {
     }
 
     @Test
-    void an_ordered_queue_in_a_schema_of_the_second_version_gets_rows_until_a_client_may_update_it()
-            throws SQLException {
-        execute(PostgresBroker.script(schema) + "drop function {schema}.in_turn");
-        var broker = started(
-                PostgresBroker.builder(pool).migrate(false), names.topology().orderedQueue(names.queue()));
-        consume(broker, 9);
-
-        assertThat(publish(broker, Copy.FIRST, "a").join()).isEqualTo(CONFIRMED);
-        assertThat(select("select id > 0 from {schema}.message where body = 'a'"))
-                .containsExactly("t");
-
-        started(names.topology());
-        assertThat(select("select '{schema}.in_turn'::regproc")).hasSize(1);
-    }
-
-    @Test
     void a_consumer_whose_turn_has_not_come_gets_nothing() {
         consume(started(names.topology().orderedQueue(names.queue())), 9);
         var second = started(names.topology());
@@ -333,15 +318,10 @@ class OwnConsumersTest {
     }
 
     @Test
-    void a_schema_of_the_first_version_works_as_it_is_until_a_client_may_update_it() throws SQLException {
+    void a_schema_of_the_first_version_is_refused_until_a_client_may_update_it() throws SQLException {
         execute(PostgresBroker.script(schema).replace(BrokerTables.updateScript(new Schema(schema)), ""));
-        var broker = started(PostgresBroker.builder(pool).migrate(false), names.topology());
-        broker.consume(names.queue(), 9, this::receive);
-
-        for (var text : List.of("a", "b")) {
-            assertThat(publish(broker, Copy.FIRST, text).join()).isEqualTo(CONFIRMED);
-            await().until(() -> received().contains(text));
-        }
+        assertThatThrownBy(() -> started(PostgresBroker.builder(pool).migrate(false), names.topology()))
+                .hasMessageContainingAll("outdated", "--broker --schema " + schema + " --after 1");
         assertThat(select("select {schema}.broker_version()")).containsExactly("1");
 
         started(names.topology());
