@@ -1,6 +1,7 @@
 package dev.tidings.cli;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.StoreException;
 import dev.tidings.TidingsException;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.internal.text.LogText;
@@ -78,6 +79,8 @@ final class MigrateCommand implements Callable<Integer> {
             return failed(separate == null ? why : separate.aboutQueues(why));
         } catch (SQLException e) {
             return failed("cannot migrate schema " + tables.name() + ": " + DatabaseReason.of(e));
+        } catch (StoreException e) { // its first line has the database's reason
+            return failed(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         } catch (TidingsException e) {
             var cause = DatabaseReason.behind(e);
             return failed(e.getMessage() + (cause == null ? "" : ": " + DatabaseReason.of(cause)));

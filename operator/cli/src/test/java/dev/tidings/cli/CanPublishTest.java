@@ -142,24 +142,6 @@ class CanPublishTest {
         }
     }
 
-    @Test
-    void the_announcement_of_an_earlier_release_counts_until_a_person_retires_it(Parts parts) throws SQLException {
-        var town = town(parts, reading("clock.queue", BellRung.class));
-        started(PostgresStore.of(parts.dataSource(), town.schema()), SilentBellRung.class, "1.1.0")
-                .close();
-        var told = ask(town);
-        assertThat(told.exitCode()).isEqualTo(3);
-        assertThat(told.out()).contains("contracts retire --earlier-release clock.queue");
-
-        assertThat(town.run("contracts", "retire", "--earlier-release", "clock.queue")
-                        .exitCode())
-                .isZero();
-
-        told = ask(town);
-        assertThat(told.exitCode()).isZero();
-        assertThat(told.out()).containsPattern("clock.queue .* 1.1.0 +fine");
-    }
-
     @EventType(value = "bell.rung", version = "1.2.0")
     record SecretBellRung(@Subject String bell, @Personal String tower) {}
 

@@ -23,8 +23,7 @@ class HelpTest {
         "doctor help, tidings doctor",
         "explain help, tidings explain",
         "help dlq discard, tidings dlq discard",
-        "dlq help discard --all --because test, tidings dlq discard",
-        "retries hurry --help, tidings retries hurry"
+        "dlq help discard --all --because test, tidings dlq discard"
     })
     void help_names_usage_exit_codes_and_environment(String call, String command) {
         var outcome = run(call);
@@ -71,14 +70,6 @@ class HelpTest {
     @Test
     void completion_offers_verbs_and_options() {
         assertThat(run("completion").out()).contains("complete -F _complete_tidings", "replay", "--stop-above");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"retries", "retries help", "completion"})
-    void a_deprecated_verb_is_not_offered(String call) {
-        var outcome = run(call);
-
-        assertThat(outcome.out() + outcome.err()).contains("now").doesNotContain("hurry");
     }
 
     private static Operator.Outcome run(String call) {

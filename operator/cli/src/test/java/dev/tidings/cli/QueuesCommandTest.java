@@ -149,32 +149,12 @@ class QueuesCommandTest {
     }
 
     @Test
-    void other_verbs_work_on_the_tables_of_preview_4() throws SQLException {
+    void a_verb_names_the_migrations_that_old_tables_lack() throws SQLException {
         execute("""
-        drop table tidings.service_revision, tidings.service_declaration, tidings.service_link, tidings.service_dropped,
-                   tidings.service_broker_note, tidings.archive, tidings.archive_state, tidings.archive_instance,
-                   tidings.archive_queue, tidings.outbox_route, tidings.outbox_unrouted, tidings.service_topology,
-                   tidings.archive_place, tidings.archive_loss, tidings.archive_outside, tidings.operator_note cascade;
-        create or replace function tidings.store_last_migration() returns int language sql as 'select 24'""");
+        drop table tidings.operator_note;
+        create or replace function tidings.store_last_migration() returns int language sql as 'select 31'""");
 
-        assertEnds("queues list", 1, "--after 24");
-        assertEnds("contracts retire old", 0, "Retired");
-        assertEnds("subscriptions pause tower --because rust", 0, "Paused");
-        assertThat(operator.doctor().out())
-                .contains("--after 24", "queue-paused")
-                .doesNotContain("check-failed");
-    }
-
-    @Test
-    void the_verbs_work_on_the_tables_of_preview_5() throws SQLException {
-        execute("""
-        drop table tidings.outbox_route, tidings.outbox_unrouted, tidings.service_topology,
-                   tidings.archive_place, tidings.archive_loss, tidings.archive_outside, tidings.operator_note;
-        create or replace function tidings.store_last_migration() returns int language sql as 'select 29'""");
-
-        assertEnds("queues remove old", 0, "Removed");
-        assertEnds("unrouted list", 0, "No event");
-        assertThat(operator.doctor().out()).contains("--after 29").doesNotContain("check-failed");
+        assertEnds("queues list", 1, "--after 31");
     }
 
     @Test

@@ -50,7 +50,6 @@ class ReleasedCommandsTest {
         dlq list --discarded --json
         retries list --limit 1 --json
         retries now 3 --json
-        retries hurry 4 --json
         retries cancel 3 --because test --json
         retries cancel 99 --because test
         dlq replay 1 --stop-above 100 --json

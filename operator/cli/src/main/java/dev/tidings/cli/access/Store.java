@@ -9,7 +9,7 @@ import dev.tidings.operations.Service;
 import dev.tidings.operations.access.DatabaseAccess;
 import dev.tidings.operations.access.DatabaseReason;
 import dev.tidings.operations.access.EnvironmentVariables;
-import dev.tidings.operations.access.OldTables;
+import dev.tidings.operations.access.MissingMigrations;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.queue.QueueRefusal;
 import dev.tidings.operations.text.Tool;
@@ -173,7 +173,7 @@ public final class Store {
                     .map(name -> new Service(name, database, name))
                     .toList();
             var whole = all.stream()
-                    .filter(service -> OldTables.areUsable(service.store()))
+                    .filter(service -> service.store().missingTables().isEmpty())
                     .toList();
             if (whole.isEmpty()) return lacksAll(address, stores(all));
             leaveOut(all, whole);
@@ -201,7 +201,7 @@ public final class Store {
             throws SQLException, InterruptedException {
         var service = new Service(name, database, name);
         var missing = service.store().missingTables();
-        return missing.isEmpty() || OldTables.lackOnlyNewer(service.store())
+        return missing.isEmpty()
                 ? run(all -> work.on(List.of(service)), List.of(service.store()))
                 : lacks(service.store(), missing, database, address);
     }
@@ -227,7 +227,7 @@ public final class Store {
                     .map(name -> new Service(name, database, name))
                     .toList();
             var whole = all.stream()
-                    .filter(service -> OldTables.areUsable(service.store()))
+                    .filter(service -> service.store().missingTables().isEmpty())
                     .toList();
             if (!whole.isEmpty()) {
                 leaveOut(all, whole);
@@ -267,7 +267,7 @@ public final class Store {
 
     private static Optional<String> firstUpdate(List<StoreInspection> stores) {
         return stores.stream()
-                .flatMap(store -> OldTables.remedy(store).stream())
+                .flatMap(store -> MissingMigrations.remedy(store).stream())
                 .findFirst();
     }
 
@@ -322,7 +322,7 @@ public final class Store {
         if (missing.size() < StoreInspection.tables().size())
             return failed(
                     where + " lacks tables: " + String.join(", ", missing),
-                    OldTables.remedy(store)
+                    MissingMigrations.remedy(store)
                             .orElse("Run the missing migrations, or use the tool of the services' version."));
         var there = StoreInspection.schemas(database);
         complain(where + " has none of Tidings' tables");

@@ -123,10 +123,6 @@ final class CanPublish implements Callable<Integer> {
         }
         store.print("");
         store.print("→ " + advice(subscribers));
-        for (var queue : subscribers.perhapsOutdated())
-            store.print(
-                    "  An earlier release of Tidings announced " + queue + ". If none of its instances runs any more:"
-                            + " tidings contracts retire --earlier-release " + queue);
         if (management == null) store.print("  Subscribers without Tidings are not listed. --management finds them.");
     }
 

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -28,11 +27,6 @@ final class RetireQueue implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private String queue;
 
-    @Option(
-            names = "--earlier-release",
-            description = "Delete only the announcements of Tidings preview 2, after its last instance has stopped.")
-    private boolean earlierRelease;
-
     RetireQueue(Store store) {
         this.store = store;
     }
@@ -43,12 +37,12 @@ final class RetireQueue implements Callable<Integer> {
     }
 
     private int retire(List<Service> services) throws SQLException {
-        var retirement = new Retirement(queue, earlierRelease);
+        var retirement = new Retirement(queue);
         boolean known = false;
         for (var service : services) known |= retirement.in(service, store.who(), "");
         if (known) store.print("Retired: " + queue + ".");
         else store.complain("There are no announcements for " + queue + ".");
-        if (known && !earlierRelease)
+        if (known)
             store.print("If the broker still has the queue, it keeps filling until you run "
                     + store.command("queues remove " + queue));
         return known ? Exit.DONE : Exit.NOT_SO;

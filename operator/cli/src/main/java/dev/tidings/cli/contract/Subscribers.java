@@ -7,14 +7,12 @@ import dev.tidings.contracts.Contract;
 import dev.tidings.contracts.Readability;
 import dev.tidings.internal.store.Announcements.Announcement;
 import dev.tidings.internal.subscription.RoutePattern;
-import dev.tidings.operations.contract.EarlierRelease;
 import dev.tidings.postgres.StoreInspection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
@@ -28,11 +26,9 @@ final class Subscribers {
     private static final Pattern TEMPORARY = Pattern.compile("\\.tmp-\\p{XDigit}{10}$");
 
     private final List<Subscriber> all;
-    private final Set<String> perhapsOutdated;
 
-    private Subscribers(List<Subscriber> all, Set<String> perhapsOutdated) {
+    private Subscribers(List<Subscriber> all) {
         this.all = all;
-        this.perhapsOutdated = perhapsOutdated;
     }
 
     /**
@@ -71,7 +67,6 @@ final class Subscribers {
             List<StoreInspection> stores,
             List<String> unread,
             @Nullable Set<String> bound) {
-        var perhapsOutdated = new TreeSet<String>();
         var all = new ArrayList<Subscriber>();
         for (var store : stores) {
             var announcements = store.announcements().list();
@@ -81,8 +76,6 @@ final class Subscribers {
                 if (!each.type().equals(published.type())) continue;
                 var readability = Readability.of(published, each.contract(), versions);
                 all.add(new Subscriber(each.queue(), store.schema(), each.version(), readability));
-                if (!(readability instanceof Readability.Fine) && EarlierRelease.hasSuccessor(each, announcements))
-                    perhapsOutdated.add(each.queue());
             }
             if (bound == null && announcements.isEmpty()) addSilent(all, store);
         }
@@ -91,7 +84,7 @@ final class Subscribers {
                     NOBODY, schema, NOBODY, new Readability.Unknown("its schema lacks tables, so it was not read")));
         if (bound != null) addUnknown(all, bound);
         all.sort(comparing(Subscriber::queue).thenComparing(Subscriber::service).thenComparing(Subscriber::reads));
-        return new Subscribers(all.stream().distinct().toList(), perhapsOutdated);
+        return new Subscribers(all.stream().distinct().toList());
     }
 
     /** Returns whether a handler of a pattern gets the messages, because their type has no handler beside it. */
@@ -128,11 +121,6 @@ final class Subscribers {
                         NOBODY,
                         NOBODY,
                         new Readability.Unknown("it gets the messages, and nobody has announced that it reads them")));
-    }
-
-    /** Returns the queues whose objection comes from an earlier release of Tidings that may no longer run. */
-    Set<String> perhapsOutdated() {
-        return perhapsOutdated;
     }
 
     boolean isEmpty() {

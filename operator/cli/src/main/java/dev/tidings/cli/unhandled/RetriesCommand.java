@@ -32,7 +32,6 @@ public final class RetriesCommand {
         return new CommandLine(new RetriesCommand())
                 .addSubcommand(new ListRetries(new Store(environment)))
                 .addSubcommand(new RetryNow(new Store(environment)))
-                .addSubcommand(new RetryNow.Hurry(new Store(environment)))
                 .addSubcommand(new CancelRetries(new Store(environment)));
     }
 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "now",
         description = "Retries messages now. Messages that are being handled or wait behind others do not change.",
         mixinStandardHelpOptions = true)
-sealed class RetryNow implements Callable<Integer> {
+final class RetryNow implements Callable<Integer> {
 
     @Mixin
     private final Store store;
@@ -30,23 +30,8 @@ sealed class RetryNow implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    private final String countField;
-
     RetryNow(Store store) {
-        this(store, "due");
-    }
-
-    private RetryNow(Store store, String countField) {
         this.store = store;
-        this.countField = countField;
-    }
-
-    /** The verb and the JSON field of release 5072611. */
-    @Command(name = "hurry", description = "Deprecated: use retries now.", hidden = true)
-    static final class Hurry extends RetryNow {
-        Hurry(Store store) {
-            super(store, "hurried");
-        }
     }
 
     @Override
@@ -57,7 +42,7 @@ sealed class RetryNow implements Callable<Integer> {
 
     private int retryNow(Service service, UnhandledFilter filter) throws SQLException {
         long count = new RetryActions(service, store.who()).retryNow(filter, "");
-        store.print(json ? JsonText.indented(Json.result(countField, count)) : "Due now: " + count + ".");
+        store.print(json ? JsonText.indented(Json.result("due", count)) : "Due now: " + count + ".");
         return Counted.isShort(count, filter) ? Exit.NOT_SO : Exit.DONE;
     }
 }

@@ -80,14 +80,13 @@ public final class ContractRoutes {
                         })
                 .requiredField("service", "string", "The name of the service.")
                 .requiredField("queue", "string", "The name of the queue.")
-                .field("earlierRelease", "boolean", "Delete only the announcements of Tidings preview 2.")
                 .why()
                 .refuses(409, "The service has no records of the queue, or still needs them.")
                 .returns("{\"queue\": \"mails.queue\", \"retired\": true}");
     }
 
     private static void retire(Call call) throws SQLException {
-        var retirement = new Retirement(call.text("queue"), call.flag("earlierRelease"));
+        var retirement = new Retirement(call.text("queue"));
         if (!retirement.in(call.service(), call.user().name(), call.why()))
             throw Refusal.conflict(
                     "There are no records of " + retirement.queue() + ".", "Somebody may have retired it.");

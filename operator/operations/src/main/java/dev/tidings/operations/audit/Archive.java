@@ -24,8 +24,6 @@ public final class Archive {
     static final int PAGE = 2_000;
     static final int MOST_FOUND = 100;
 
-    private static final String EXISTS = "select where to_regclass('{schema}.archive_state') is not null";
-
     private static final String STATE =
             "select sources, %s, %s, now() as now, now() - retention as cutoff from {schema}.archive_state"
                     .formatted(Periods.sql("archived"), Periods.sql("stable"));
@@ -98,14 +96,12 @@ public final class Archive {
 
     /** Returns empty if the service keeps no archive. */
     public static Optional<Archive> of(Service service) throws SQLException {
-        if (!hasTables(service)) return Optional.empty();
         var archive =
                 service.query(STATE, row -> new Archive(service, row)).stream().findFirst();
         if (archive.isPresent()) archive.get().places = Places.of(service);
         return archive;
     }
 
-    /** Returns false also if an earlier release has made the tables, and lacked this one. */
     public static boolean mayRead(Service service, String table) throws SQLException {
         return !service.query(MAY_READ, row -> true, table).isEmpty();
     }
@@ -114,10 +110,6 @@ public final class Archive {
     static String markIn(String headers) {
         return "substring(" + headers + " || coalesce(encode(substring(body for 1000000), 'escape'), '') from '"
                 + RunMark.EXTENSION + "\\W{1,8}([0-9a-f]{" + RunMark.LENGTH + "})')";
-    }
-
-    static boolean hasTables(Service service) throws SQLException {
-        return !service.query(EXISTS, row -> true).isEmpty();
     }
 
     static Instant timeIn(ResultSet row, int column) throws SQLException {

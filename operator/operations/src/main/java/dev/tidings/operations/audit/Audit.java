@@ -71,9 +71,6 @@ public final class Audit {
         var outages = new ArrayList<>(unreached);
         var began = Instant.now();
         if (landscape.archives().isEmpty()) return AuditReport.without(outages);
-        for (var name : landscape.outdated())
-            outages.add(new Outage(
-                    "service " + name, "has tables that are older than the archive", "Upgrade the service."));
         var starts = new TreeMap<String, Instant>();
         for (var archive : landscape.archives()) {
             starts.put(archive.service().name(), Collections.max(List.of(from, archive.start())));

@@ -24,7 +24,6 @@ final class Landscape {
     private final List<Archive> archives = new ArrayList<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
     private final List<Publication> publications = new ArrayList<>();
-    private final List<String> outdated = new ArrayList<>();
     private final List<Subscriber.Binding> broadcasts = new ArrayList<>();
     private final List<String> unreadable;
     private final Ways ways;
@@ -52,8 +51,7 @@ final class Landscape {
         for (var service : services) {
             var archive = Archive.of(service).orElse(null);
             if (archive != null) archives.add(archive);
-            if (Archive.hasTables(service)) subscribers.addAll(Subscriber.allOf(service, archive));
-            else outdated.add(service.name());
+            subscribers.addAll(Subscriber.allOf(service, archive));
             broadcasts.addAll(Subscriber.broadcastsOf(service));
             publications.addAll(service.query(
                     PUBLICATIONS,
@@ -131,11 +129,6 @@ final class Landscape {
                         "The database of " + each.service().name()
                                 + " was restored or restarted after the service's last run, so it may lack newer queues. Start the service, and audit again.");
         return all;
-    }
-
-    /** Returns the services whose tables are older than the archive. */
-    List<String> outdated() {
-        return outdated;
     }
 
     /** Says which messages for a queue no archive can have. */

@@ -9,22 +9,20 @@ import java.sql.SQLException;
 /**
  * The removal of a service's records about a queue. It deletes no message and leaves the broker alone. A service that
  * still uses the queue records it again within a minute.
- *
- * @param isOfEarlierRelease whether only the announcements of {@link EarlierRelease} go
  */
-public record Retirement(String queue, boolean isOfEarlierRelease) {
+public record Retirement(String queue) {
 
     /**
      * @return false if the service has no such records
      * @throws QueueRefusal if a move needs them
      */
     public boolean in(Service service, String who, String why) throws SQLException {
-        var about = "queue " + queue + (isOfEarlierRelease ? ", earlier release" : "");
+        var about = "queue " + queue;
         return service.act(new Action(who, "contracts retire", about, why), bound -> retire(bound) ? 1 : 0) > 0;
     }
 
     private boolean retire(Service service) throws SQLException {
-        if (!isOfEarlierRelease && RecordedQueue.isReadable(service)) {
+        if (RecordedQueue.isReadable(service)) {
             RecordedQueue.lock(service);
             var recorded = RecordedQueue.named(service, queue).orElse(null);
             if (recorded != null && recorded.isMoving()) throw QueueRefusal.moving(queue);
@@ -34,7 +32,6 @@ public record Retirement(String queue, boolean isOfEarlierRelease) {
                 return true;
             }
         }
-        var announcements = service.store().announcements();
-        return isOfEarlierRelease ? EarlierRelease.retire(announcements, queue) : announcements.retire(queue);
+        return service.store().announcements().retire(queue);
     }
 }

@@ -2,7 +2,6 @@ package dev.tidings.operations.doctor;
 
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.Service;
-import dev.tidings.operations.access.OldTables;
 import dev.tidings.operations.subscription.RecordedQueue;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -44,8 +43,7 @@ final class DatabaseChecks {
 
     private void lookAt(Service service, List<String> there, Examination ofService) {
         var store = service.store();
-        if (!ofService.run(new SchemaTables(store, there)).isEmpty()
-                && !ofService.ask("schema " + store.schema(), () -> OldTables.lackOnlyNewer(store), false)) return;
+        if (!ofService.run(new SchemaTables(store, there)).isEmpty()) return;
         ofService.run(new SchemaChecks(new Tables(service, bounds), maxAge).all());
         List<RecordedQueue> recorded = ofService.ask(
                 "queues of " + store.schema(),

@@ -3,7 +3,6 @@ package dev.tidings.operations.doctor;
 import dev.tidings.Trouble;
 import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.internal.trouble.TroubleKind;
-import dev.tidings.operations.access.OldTables;
 import dev.tidings.operations.text.Sentences;
 import dev.tidings.postgres.StoreInspection;
 import java.util.List;
@@ -24,7 +23,6 @@ final class SagaVersionsInUse implements Check {
 
     @Override
     public List<Finding> look() {
-        if (OldTables.lackOnlyChanges(store)) return List.of(); // another finding asks for the migration
         return store.missingSagaVersions().stream()
                 .map(SagaVersionsInUse::missing)
                 .toList();

@@ -1,7 +1,7 @@
 package dev.tidings.operations.doctor;
 
 import dev.tidings.StoreException;
-import dev.tidings.operations.access.OldTables;
+import dev.tidings.operations.access.MissingMigrations;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.StoreInspection;
@@ -45,7 +45,7 @@ final class SchemaTables implements Check {
                 CODE,
                 about(),
                 "lacks tables: " + String.join(", ", missing),
-                OldTables.remedy(store)
+                MissingMigrations.remedy(store)
                         .orElse("Run the missing migrations: " + Tool.COMMAND + " schema --schema " + store.schema()
                                 + " --after N prints those after number N, each with its file name.")));
     }

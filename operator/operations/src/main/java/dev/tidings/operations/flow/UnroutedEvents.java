@@ -103,7 +103,7 @@ public record UnroutedEvents(Service service) {
         }
     }
 
-    /** Returns those first that wait for a person. Tables of an earlier release have none. */
+    /** Returns those first that wait for a person. */
     public List<Type> list() throws SQLException {
         return service.query(MAY_READ, row -> true).isEmpty() ? List.of() : service.query(LIST, UnroutedEvents::type);
     }

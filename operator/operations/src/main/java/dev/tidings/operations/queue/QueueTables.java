@@ -35,7 +35,6 @@ record QueueTables(Service service, String queue) {
             "subscription_pause where queue",
             "inbox_consumer where consumer");
 
-    /** Tables of preview 5 lack it. */
     private static final String HAS_TOPOLOGY =
             "select where has_table_privilege(to_regclass('{schema}.service_topology'), 'delete')";
 

@@ -31,7 +31,7 @@ public record ConsoleNotes(Service service) {
 
     public record Note(String value, Duration age) {}
 
-    /** Returns false for a role that only reads, and for the tables of preview 5 and earlier. */
+    /** Returns false for a role that only reads. */
     public boolean areUsable() throws SQLException {
         return !service.query(IS_WRITABLE, row -> true).isEmpty();
     }

@@ -3,7 +3,7 @@ package dev.tidings.operations.services;
 import dev.tidings.TidingsException;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.DatabaseReason;
-import dev.tidings.operations.access.OldTables;
+import dev.tidings.operations.access.MissingMigrations;
 import dev.tidings.operations.doctor.PostgresInspection.Place;
 import dev.tidings.operations.doctor.QueueSchema;
 import dev.tidings.operations.text.Tool;
@@ -127,8 +127,7 @@ public final class Database {
             return new Flaw(
                     "has none of Tidings' tables",
                     "Create them: " + Tool.COMMAND + " schema --schema " + store.schema() + " prints the SQL.");
-        if (!missing.isEmpty() && OldTables.lackOnlyNewer(store)) return null;
-        var update = OldTables.remedy(store);
+        var update = MissingMigrations.remedy(store);
         if (update.isPresent())
             return new Flaw("has tables older than migration " + Migrations.latest(), update.orElseThrow());
         if (missing.isEmpty()) return null;

@@ -113,7 +113,7 @@ public record RecordedQueue(
         return all(service).stream().filter(each -> each.name.equals(name)).findAny();
     }
 
-    /** Returns false if the tables or the role's rights are those of an earlier release. */
+    /** Returns false if the role lacks the rights. */
     public static boolean isReadable(Service service) throws SQLException {
         return service.query(IS_READABLE, row -> row.getBoolean(1)).getFirst();
     }

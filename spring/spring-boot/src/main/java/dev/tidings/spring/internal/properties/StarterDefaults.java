@@ -29,9 +29,6 @@ public final class StarterDefaults implements ApplicationListener<ApplicationEnv
     private static final Map<String, Object> ATTENTION_IN_THE_WHOLE =
             Map.of("management.endpoint.health.status.order", "down,out-of-service,attention,up,unknown");
 
-    /** Keeps {@code logging.level.tidings} working, which named the packages of release 5072611. */
-    private static final Map<String, Object> FORMER_LOGGER = Map.of("logging.group.tidings", "tidings,dev.tidings");
-
     /** Returns a place after the application's files are read, and before logging is set up. */
     @Override
     public int getOrder() {
@@ -47,7 +44,6 @@ public final class StarterDefaults implements ApplicationListener<ApplicationEnv
         var sources = environment.getPropertySources();
         sources.addLast(new MapPropertySource("tidingsDefaults", LAZY_CONNECTIONS));
         Starters.addChoiceTo(sources);
-        sources.addLast(new MapPropertySource("tidingsLoggingDefaults", FORMER_LOGGER));
         if (!environment.getProperty(EUREKA_ASKS, Boolean.class, false))
             sources.addLast(new MapPropertySource("tidingsHealthDefaults", ATTENTION_IN_THE_WHOLE));
     }

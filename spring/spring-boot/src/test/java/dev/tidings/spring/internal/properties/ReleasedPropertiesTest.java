@@ -1,6 +1,5 @@
 package dev.tidings.spring.internal.properties;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tidings.fixtures.Surface;
@@ -9,10 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.logging.LoggingSystem;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Configurations that were written for a release keep working. Spring derives environment variables from the names. */
@@ -42,17 +37,5 @@ class ReleasedPropertiesTest {
                 .forEach(setting -> surface.add("tidings.subscriptions.<queue>", setting.group(1)));
 
         surface.assertKeepsReleases();
-    }
-
-    @Test
-    void the_log_level_of_the_former_package_applies() {
-        var application = new SpringApplicationBuilder(TidingsPropertiesTest.Bound.class).web(WebApplicationType.NONE);
-
-        try (var context = application.run("--logging.level.tidings=trace")) {
-            boolean isTraced = LoggerFactory.getLogger("dev.tidings").isTraceEnabled();
-            context.getBean(LoggingSystem.class).setLogLevel("dev.tidings", null);
-
-            assertThat(isTraced).isTrue();
-        }
     }
 }
