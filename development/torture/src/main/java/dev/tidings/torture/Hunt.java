@@ -139,7 +139,7 @@ final class Hunt {
 
     private Findings run(String bug, List<String> faults, boolean deadly, Round round, Duration patience)
             throws Exception {
-        var bank = new Bank(bug, "", hasArchive);
+        var bank = new Bank(bug, hasArchive);
         world.begin(bank);
         var troubles = new TorturePlan.Troubles(TROUBLES, deadly ? DEADLY_OF : 0);
         boolean isKafka = world.uses(Transport.KAFKA);

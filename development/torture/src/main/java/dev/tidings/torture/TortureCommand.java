@@ -1,6 +1,5 @@
 package dev.tidings.torture;
 
-import dev.tidings.fixtures.PreviousRelease;
 import dev.tidings.torture.bank.Bank;
 import dev.tidings.torture.bug.SeededBugs;
 import dev.tidings.torture.change.ChangeTorture;
@@ -131,12 +130,6 @@ public final class TortureCommand implements Callable<Integer> {
     private boolean hasArchive;
 
     @Option(
-            names = "--previous",
-            paramLabel = "DIR",
-            description = "A built checkout of an earlier release, for the fault rolling-upgrade.")
-    private @Nullable Path previous;
-
-    @Option(
             names = "--seed",
             paramLabel = "N",
             description = "Seed of load and faults, to repeat a run; default random.")
@@ -226,12 +219,9 @@ public final class TortureCommand implements Callable<Integer> {
     private void requireValidOptions() {
         try {
             kinds();
-            if (changes < 0
-                    || (changes > 0 && (orders > 0 || rounds > 0 || seededBugs || previous != null || json != null)))
+            if (changes < 0 || (changes > 0 && (orders > 0 || rounds > 0 || seededBugs || json != null)))
                 throw new IllegalArgumentException("--changes must not be negative, and excludes --orders, --rounds,"
-                        + " --seeded-bugs, --previous and --json");
-            if (previous == null && faults.contains("rolling-upgrade"))
-                throw new IllegalArgumentException("the fault rolling-upgrade needs --previous");
+                        + " --seeded-bugs and --json");
             if (transport != Transport.RABBITMQ && orders > 0)
                 throw new IllegalArgumentException("--orders needs --transport rabbitmq");
             if (transport == Transport.POSTGRES && nodes() != 1)
@@ -257,12 +247,7 @@ public final class TortureCommand implements Callable<Integer> {
     }
 
     private WorldSettings settings(Path place) {
-        var classPath = previous == null
-                ? ""
-                : transport == Transport.KAFKA
-                        ? PreviousRelease.classPathWithKafka(previous)
-                        : PreviousRelease.classPath(previous);
-        return new WorldSettings(place, nodes(), producers, consumers, longestPause, classPath, transport);
+        return new WorldSettings(place, nodes(), producers, consumers, longestPause, transport);
     }
 
     private int order(World world, long chosen, Progress progress) throws Exception {
@@ -296,8 +281,7 @@ public final class TortureCommand implements Callable<Integer> {
         var load = new TorturePlan.Load(
                 messages, rate, Duration.ofMinutes(minutes), chosen, new TorturePlan.Troubles(1, deadly), inWaves);
         var plan = new TorturePlan(load, kinds(), faultEvery, Duration.ofSeconds(75), "", rounds);
-        boolean upgrades = kinds().stream().anyMatch(fault -> fault.kind().equals("rolling-upgrade"));
-        var bank = new Bank("", upgrades ? world.settings().previous() : "", hasArchive);
+        var bank = new Bank("", hasArchive);
         world.begin(bank);
         progress.say("broker, databases and processes are running");
         var findings = new Run(world, bank, plan, progress).run();

@@ -29,7 +29,7 @@ class PlantedKafkaBugsTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        world = World.start(new WorldSettings(directory, 1, 1, 1, Duration.ofSeconds(35), "", Transport.KAFKA));
+        world = World.start(new WorldSettings(directory, 1, 1, 1, Duration.ofSeconds(35), Transport.KAFKA));
         hunt = new Hunt(world, 72, false, Progress.plain(System.out));
     }
 

@@ -82,11 +82,11 @@ class TortureTest {
     private void torture(Transport transport, int nodes, String kinds) throws Exception {
         var names = Faults.words(kinds);
         var faults = Faults.named(names).stream().<Fault>map(UntilStruck::new).toList();
-        var settings = new WorldSettings(directory, nodes, 2, 2, Duration.ofSeconds(8), "", transport);
+        var settings = new WorldSettings(directory, nodes, 2, 2, Duration.ofSeconds(8), transport);
         var load = new TorturePlan.Load(200, 10, Duration.ofHours(1), SEED, new TorturePlan.Troubles(1, 0));
         var plan = new TorturePlan(load, faults, Duration.ofSeconds(1), Duration.ofMinutes(3), "", 1);
         try (var world = World.start(settings)) {
-            var bank = new Bank("", "", transport == Transport.RABBITMQ); // the others have the default settings
+            var bank = new Bank("", transport == Transport.RABBITMQ); // the others have the default settings
             world.begin(bank);
 
             var findings = new Run(world, bank, plan, Progress.plain(System.out)).run();

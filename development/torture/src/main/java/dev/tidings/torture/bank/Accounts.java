@@ -164,13 +164,6 @@ public final class Accounts {
                 sides.stream().mapToLong(Sent::byRelay).sum());
     }
 
-    /** Returns the names of the relays. Each start of a process has a new one. */
-    public Set<String> relays() throws SQLException {
-        var relays = new HashSet<String>();
-        onBothSides("select owner from outbox_relay", row -> relays.add(row.getString(1)));
-        return relays;
-    }
-
     /** Returns the ids of the messages that producers are sending from memory. */
     public Set<String> reservedByProducers() throws SQLException {
         var ids = new HashSet<String>();

@@ -86,9 +86,8 @@ public final class Auditing implements AutoCloseable {
      * Audits a run that has settled, and returns all alarms.
      *
      * @param isClean whether the judge has found nothing, so that the counts must agree with the effects
-     * @param hadOldRelease whether the archive lacks the first messages
      */
-    public List<Violation> end(Evidence evidence, boolean isClean, boolean hadOldRelease, Progress progress)
+    public List<Violation> end(Evidence evidence, boolean isClean, Progress progress)
             throws SQLException, InterruptedException {
         close();
         var settled = Instant.now();
@@ -103,13 +102,13 @@ public final class Auditing implements AutoCloseable {
                 + Stream.of(Column.values())
                         .map(each -> each.title() + " " + report.total(each))
                         .collect(joining(", ")));
-        if (isClean) compare(report, evidence, hadOldRelease);
+        if (isClean) compare(report, evidence);
         return findings.stream()
                 .map(each -> new Violation(Violation.Check.AUDIT, each))
                 .toList();
     }
 
-    private void compare(AuditReport report, Evidence evidence, boolean hadOldRelease) throws SQLException {
+    private void compare(AuditReport report, Evidence evidence) throws SQLException {
         for (var column : List.of(Column.PARKED, Column.UNDER_WAY, Column.UNKNOWN))
             if (report.total(column) > 0)
                 findings.add(column.title() + ": " + report.total(column) + " messages after the end");
@@ -124,7 +123,7 @@ public final class Auditing implements AutoCloseable {
                                     .mapToLong(each -> each.of(Column.HANDLED))
                                     .sum()
                             - (hop == Hop.RECEIPTED ? 0 : copies);
-                    if (hadOldRelease ? handled == 0 || handled > effects : handled != effects)
+                    if (handled != effects)
                         findings.add(queue.queue() + ": " + handled + " handled, but " + effects + " effects");
                 });
     }

@@ -1,19 +1,13 @@
 package dev.tidings.torture.bank;
 
 import dev.tidings.postgres.Migrations;
-import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.torture.bug.SeededBug;
 import dev.tidings.torture.world.Databases;
 import dev.tidings.torture.world.Population;
 import dev.tidings.torture.world.Targets;
 import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.WorldSettings;
-import java.io.File;
-import java.io.IOException;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,18 +18,12 @@ import java.util.stream.IntStream;
  * The processes that transfer money.
  *
  * @param bug planted defect; empty for none
- * @param previous class path of the release whose tables and code the run begins with; empty for the current ones
- * @param hasArchive whether the processes of this release keep an archive
+ * @param hasArchive whether the processes keep an archive
  */
-public record Bank(String bug, String previous, boolean hasArchive) implements Population {
+public record Bank(String bug, boolean hasArchive) implements Population {
 
     public Bank(String bug) {
-        this(bug, "", false);
-    }
-
-    @Override
-    public List<String> firstOptions() {
-        return previous.isEmpty() ? List.of() : List.of("-cp", previous);
+        this(bug, false);
     }
 
     @Override
@@ -56,28 +44,12 @@ public record Bank(String bug, String previous, boolean hasArchive) implements P
     }
 
     private String storeSchema(String schema) {
-        if (!previous.isEmpty()) return previousScript(Migrations.class, schema);
         return SeededBug.planting(bug).schema().apply(Migrations.script(schema));
     }
 
     @Override
     public String queueSchema(String script) {
-        if (!previous.isEmpty()) return previousScript(PostgresBroker.class, PostgresBroker.DEFAULT_SCHEMA);
         return SeededBug.planting(bug).queueSchema().apply(script);
-    }
-
-    private String previousScript(Class<?> owner, String schema) {
-        try {
-            var urls = new ArrayList<URL>();
-            for (var entry : previous.split(File.pathSeparator, -1))
-                urls.add(Path.of(entry).toUri().toURL());
-            try (var release = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-                var script = release.loadClass(owner.getName()).getMethod("script", String.class);
-                return String.valueOf(script.invoke(null, schema));
-            }
-        } catch (IOException | ReflectiveOperationException e) {
-            throw new IllegalStateException("the release of --previous gives no script for " + schema, e);
-        }
     }
 
     @Override

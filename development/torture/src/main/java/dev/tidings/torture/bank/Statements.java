@@ -48,11 +48,7 @@ final class Statements {
                 .shards(2)
                 .on(TransferAccepted.class, Statements::list)
                 .on(Obstacle.class, this::overcome);
-        try {
-            return projection.timeout(TIMEOUT);
-        } catch (NoSuchMethodError e) {
-            return projection; // the fault rolling-upgrade runs this class on a release without timeouts
-        }
+        return projection.timeout(TIMEOUT);
     }
 
     private static void list(StoredEvent<? extends TransferAccepted> event, Transaction tx) throws SQLException {

@@ -28,7 +28,6 @@ public final class FaultInjector {
     private final List<String> leftOut;
     private final Duration every;
     private final long seed;
-    private final int beforeRounds;
     private final Consumer<String> teller;
     private final Random random;
     private final Deque<Fault> round = new ArrayDeque<>();
@@ -49,8 +48,6 @@ public final class FaultInjector {
         this.seed = seed;
         this.teller = teller;
         this.random = new Random(seed);
-        if (!world.population().firstOptions().isEmpty()) round.add(new FirstUpgrade());
-        this.beforeRounds = round.size();
     }
 
     public void start() {
@@ -75,7 +72,7 @@ public final class FaultInjector {
 
     /** Returns whether each kind has had this many turns. */
     public boolean hasCompleted(int rounds) {
-        return rounds == 0 || struck.size() + failures.size() >= beforeRounds + (long) rounds * kinds.size();
+        return rounds == 0 || struck.size() + failures.size() >= (long) rounds * kinds.size();
     }
 
     /** Asks for the end if these rounds are complete. Returns whether the last fault is repaired. Does not wait. */

@@ -72,7 +72,6 @@ public final class Faults {
             new RepeatPublish(),
             new LongPause(),
             new ChangeConcurrency(),
-            new RollingUpgrade(),
             new Obstruct(Obstacle.Kind.SLOW),
             new Obstruct(Obstacle.Kind.HANGING),
             new Obstruct(Obstacle.Kind.FAILING),

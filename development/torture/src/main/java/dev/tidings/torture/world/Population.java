@@ -16,11 +16,6 @@ public interface Population {
         return targets().all();
     }
 
-    /** Returns the options of the JVMs if they begin on an earlier release, and otherwise none. */
-    default List<String> firstOptions() {
-        return List.of();
-    }
-
     /** Resets the databases to their initial state. */
     void prepare(Databases databases) throws SQLException;
 

@@ -134,7 +134,7 @@ public final class World implements AutoCloseable {
         population.prepare(databases);
         for (var settler : population.producers(settings)) producers.add(worker(settler, databases.producers()));
         for (var settler : population.consumers(settings)) consumers.add(worker(settler, databases.consumers()));
-        for (var worker : workers()) worker.start(population.firstOptions());
+        for (var worker : workers()) worker.start();
         await().atMost(Duration.ofMinutes(4)).until(() -> queues.hasAllQueues(population.queues(settings.transport())));
         long created = System.nanoTime();
         await().atMost(Duration.ofMinutes(1))

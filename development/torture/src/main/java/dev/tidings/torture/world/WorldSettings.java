@@ -10,19 +10,12 @@ import java.time.Duration;
  * @param nodes number of broker nodes, 1 or 3
  * @param longestPause longest time for which a process is suspended; the lease of an outbox lane is 6 s, that of a
  * consumer's claim 30 s
- * @param previous the class path of an earlier release; empty for none
  */
 public record WorldSettings(
-        Path directory,
-        int nodes,
-        int producers,
-        int consumers,
-        Duration longestPause,
-        String previous,
-        Transport transport) {
+        Path directory, int nodes, int producers, int consumers, Duration longestPause, Transport transport) {
 
     public WorldSettings(Path directory, int nodes, int producers, int consumers, Duration longestPause) {
-        this(directory, nodes, producers, consumers, longestPause, "", Transport.RABBITMQ);
+        this(directory, nodes, producers, consumers, longestPause, Transport.RABBITMQ);
     }
 
     public WorldSettings {

@@ -57,7 +57,7 @@ class ChangeTortureTest {
     }
 
     private static ChangeReport run(Path directory, Hosts hosts, History.Plan... plans) throws Exception {
-        try (var world = World.start(new WorldSettings(directory, 1, 1, 1, Duration.ZERO, "", Transport.POSTGRES))) {
+        try (var world = World.start(new WorldSettings(directory, 1, 1, 1, Duration.ZERO, Transport.POSTGRES))) {
             var report = new ChangeTorture(1, List.of(plans), hosts).run(world, Progress.plain(System.out));
             System.out.print(report.text());
             return report;
