@@ -155,6 +155,20 @@ class MigrationWaysTest {
         assertCurrent(sql);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void each_way_refuses_until_the_old_instance_has_stopped(Way way) throws Exception {
+        var sql = dumps.restore(FORMAT_4);
+        sql.run("insert into tidings.outbox_relay values ('old', 'infinity')");
+
+        assertThatThrownBy(() -> way.upgrade(sql)).hasMessageContaining("Stop all instances of the service");
+        assertThat(Way.version(sql)).isLessThan(33);
+
+        sql.run("delete from tidings.outbox_relay");
+        way.upgrade(sql);
+        assertCurrent(sql);
+    }
+
     @Test
     void only_the_migrations_of_tidings_get_its_lock_timeout(@TempDir Path own) throws Exception {
         var sql = dumps.restore(FORMAT_2);

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The classes of a service, followed by the jars that it runs on. */
 record Program(Class<?> main, List<String> classPath) {
@@ -26,6 +25,8 @@ record Program(Class<?> main, List<String> classPath) {
                 Files.createDirectories(directory.resolve(main.getPackageName().replace('.', '/')));
         for (var source : Tools.files(SOURCES, ".java")) {
             var text = Files.readString(source);
+            if (!release.hasAllTransports())
+                text = text.replaceAll("(import|if) [^;]*(Kafka|Postgres)Broker[^;]*;", "");
             Files.writeString(
                     sources.resolve(source.getFileName()),
                     release.equals(Release.FIRST) ? withImportsOfTheFirstRelease(text) : text);
@@ -41,12 +42,5 @@ record Program(Class<?> main, List<String> classPath) {
         return source.replaceAll("import dev\\.tidings\\.(Backoff|Subscription);", "import tidings.consumer.$1;")
                 .replaceAll("import dev\\.tidings\\.(?!Tidings;)(\\w+);", "import tidings.messaging.$1;")
                 .replaceAll("import dev\\.tidings\\.(?!e2e)", "import tidings.");
-    }
-
-    Program onCurrentJars() {
-        return new Program(
-                main,
-                Stream.concat(Stream.of(classPath.getFirst()), Tools.CLASS_PATH.stream())
-                        .toList());
     }
 }

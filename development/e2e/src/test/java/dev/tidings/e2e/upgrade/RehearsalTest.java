@@ -1,16 +1,19 @@
 package dev.tidings.e2e.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.StoreException;
+import dev.tidings.e2e.change.Transport;
 import dev.tidings.e2e.upgrade.service.Department;
 import dev.tidings.e2e.upgrade.service.WholeShop;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.fixtures.SharedPrograms;
-import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,28 +25,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Services of the releases work together with current ones. {@code scripts/rehearse-upgrade} runs this class. */
+/** Upgrades services of the releases, as processes under load. {@code scripts/rehearse-upgrade} runs this class. */
 @Tag("faults")
 @Tag("rabbitmq")
 class RehearsalTest {
 
-    private static final List<String> SHARED_WORK =
-            List.of("placed", "handled", "due", "reserved", "released", "confirmed", "rejected");
-
-    /** An ordered queue and a projection are active in one instance at a time. */
-    private static final List<String> EXCLUSIVE_WORK = List.of("ordered", "projected");
+    private static final List<String> WORK = List.of(
+            "placed", "handled", "due", "reserved", "released", "confirmed", "rejected", "ordered", "projected");
 
     /** In each phase, each instance does each kind of work at least this often. */
     private static final int TIMES = 10;
 
-    private static final String ADD_COLUMN = """
-        do $$ begin
-            set local lock_timeout = '200ms';
-            alter table shop.{table} add column of_a_later_release text;
-        end $$""";
+    private static final String REFUSAL = "Stop all instances of the service, and then migrate again";
+    private static final String TOO_OLD = "These tables belong to a newer release of Tidings";
 
     private static final List<String> DEPARTMENTS = List.of("sales", "warehouse");
     private static final Program CURRENT_DEPARTMENT = Program.current(Department.class);
@@ -60,74 +55,100 @@ class RehearsalTest {
     }
 
     @Test
-    void an_upgrade_and_a_rollback_under_load_lose_and_repeat_nothing() throws Exception {
-        upgradeAndRollBack(Release.PREVIOUS);
+    void an_upgrade_needs_one_stop_and_continues_the_waiting_work() throws Exception {
+        upgrade(Release.SIXTH);
     }
 
-    @Test
+    @ParameterizedTest
+    @MethodSource("dev.tidings.e2e.upgrade.Release#between")
     @Tag("release-versions")
-    void an_upgrade_may_skip_a_release() throws Exception {
-        upgradeAndRollBack(Release.FOURTH);
+    void an_upgrade_may_skip_releases(Release release) throws Exception {
+        upgrade(release);
     }
 
-    @Test
-    @Tag("release-versions")
-    void an_upgrade_may_skip_two_releases() throws Exception {
-        upgradeAndRollBack(Release.THIRD);
-    }
-
-    @Test
-    @Tag("release-versions")
-    void an_upgrade_may_skip_three_releases() throws Exception {
-        upgradeAndRollBack(Release.SECOND);
-    }
-
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("dev.tidings.e2e.upgrade.Release#afterTheFourth")
-    @Tag("release-versions")
-    void an_upgrade_may_begin_at_each_later_release(Release release) throws Exception {
-        upgradeAndRollBack(release);
-    }
-
-    private static void upgradeAndRollBack(Release release) throws Exception {
-        var previousShop = Program.of(release, WholeShop.class);
-        try (var stage = new Stage("upgrade_from_" + release.name().replace('-', '_'), database)) {
+    private static void upgrade(Release release) throws Exception {
+        var oldShop = Program.of(release, WholeShop.class);
+        var newShop = Program.current(WholeShop.class);
+        try (var stage = new Stage("upgrade_from_" + release.name().replace('-', '_'), database, Transport.RABBITMQ)) {
             var oldJars = "/releases/" + release.name();
             var copies = stage.collect("order.events", "order.placed");
-            assertThat(stage.start("old", previousShop)).contains(oldJars);
+            assertThat(stage.start("old", oldShop)).contains(oldJars);
             stage.ledger().placeUpTo(Integer.MAX_VALUE);
             awaitWork(stage, "old");
 
-            assertThat(stage.start("new", Program.current(WholeShop.class))).doesNotContain(oldJars);
-            migrateFurther(stage);
-            nextPhase(stage, release, copies, "old", "new");
+            assertThat(stage.failToStart("too early", newShop)).contains(REFUSAL);
+
             stage.stop("old");
-            nextPhase(stage, release, copies, "new");
+            assertThat(stage.ledger().waitingIn("shop")).contains("BEHIND warehouse.ordered order.placed");
+            stage.ledger().nextPhase();
+            deliverAgain(stage, copies);
+            assertThat(stage.start("new", newShop)).doesNotContain(oldJars);
+            awaitWork(stage, "new");
 
-            assertThat(stage.start("old again", previousShop)).contains(oldJars);
-            nextPhase(stage, release, copies, "new", "old again");
-            stage.kill("new");
-            nextPhase(stage, release, copies, "old again");
-
-            assertThat(stage.start("old on new jars", previousShop.onCurrentJars()))
-                    .doesNotContain(oldJars);
-            stage.stop("old again");
-            nextPhase(stage, release, copies, "old on new jars");
+            assertThat(stage.failToStart("old again", oldShop)).contains(TOO_OLD);
 
             stage.finish(List.of("shop"), List.of("due", "projected"));
         }
     }
 
+    @Test
+    void services_upgrade_one_at_a_time() throws Exception {
+        upgradeOneAtATime(Transport.POSTGRES, "sales", "warehouse");
+    }
+
     @ParameterizedTest
-    @CsvSource({"sales, warehouse", "warehouse, sales"})
+    @CsvSource({
+        "POSTGRES, warehouse, sales",
+        "RABBITMQ, sales, warehouse",
+        "RABBITMQ, warehouse, sales",
+        "KAFKA, sales, warehouse",
+        "KAFKA, warehouse, sales"
+    })
     @Tag("release-versions")
-    void a_service_of_the_first_release_exchanges_events_commands_and_replies(String old, String current)
+    void they_do_so_on_each_transport_and_in_each_order(Transport transport, String first, String second)
             throws Exception {
-        var firstDepartment = Program.of(Release.FIRST, Department.class);
-        try (var stage = new Stage("first_release_as_" + old, database)) {
-            stage.start("old " + old, firstDepartment, old);
-            stage.start("new " + current, CURRENT_DEPARTMENT, current);
-            place(stage, 80);
+        upgradeOneAtATime(transport, first, second);
+    }
+
+    /** The two releases exchange events, commands and replies. */
+    private static void upgradeOneAtATime(Transport transport, String first, String second) throws Exception {
+        var oldDepartment = Program.of(Release.SIXTH, Department.class);
+        try (var stage =
+                new Stage(first + "_first_on_" + transport.name().toLowerCase(Locale.ROOT), database, transport)) {
+            for (var name : DEPARTMENTS) stage.start("old " + name, oldDepartment, name);
+            place(stage, 24);
+
+            stage.stop("old " + first);
+            PostgresStore.of(stage.database(), first).migrate();
+            assertThat(stage.failToStart("old " + first + " again", oldDepartment, first))
+                    .contains(TOO_OLD);
+            stage.start("new " + first, CURRENT_DEPARTMENT, first);
+            place(stage, 64);
+
+            assertThatThrownBy(PostgresStore.of(stage.database(), second)::migrate)
+                    .hasMessageContaining(REFUSAL);
+            stage.finish(DEPARTMENTS, List.of());
+        }
+    }
+
+    @Test
+    @Tag("release-versions")
+    void an_old_instance_that_was_cut_off_during_the_upgrade_corrupts_nothing() throws Exception {
+        var oldDepartment = Program.of(Release.SIXTH, Department.class);
+        try (var stage = new Stage("cut_off", database, Transport.RABBITMQ)) {
+            stage.start("old warehouse", oldDepartment, "warehouse");
+            stage.start("new sales", CURRENT_DEPARTMENT, "sales");
+            place(stage, 40);
+
+            var old = stage.cutOff("old warehouse");
+            await().ignoreExceptionsInstanceOf(StoreException.class)
+                    .untilAsserted(PostgresStore.of(stage.database(), "warehouse")::migrate);
+            stage.start("new warehouse", CURRENT_DEPARTMENT, "warehouse");
+            old.goOn();
+            place(stage, 100);
+            stage.eventually(() -> assertThat(old.log()).content().contains("lock_participation", "outbox_relay"));
+            stage.kill("old warehouse");
+
             stage.finish(DEPARTMENTS, List.of());
         }
     }
@@ -136,7 +157,7 @@ class RehearsalTest {
     @Tag("release-versions")
     void current_services_take_over_the_queues_and_messages_of_the_first_release() throws Exception {
         var firstDepartment = Program.of(Release.FIRST, Department.class);
-        try (var stage = new Stage("takeover", database)) {
+        try (var stage = new Stage("takeover", database, Transport.RABBITMQ)) {
             for (var name : DEPARTMENTS) stage.start("old " + name, firstDepartment, name);
             try (var channel = stage.channel()) {
                 // This consumer goes first and never acks, so the replies are back in their queue when it closes.
@@ -168,49 +189,15 @@ class RehearsalTest {
         }
     }
 
-    /** Acts as a later release, so that the tables change under load even if this checkout has no new migration. */
-    private static void migrateFurther(Stage stage) {
-        var jdbc = JdbcClient.create(stage.database());
-        var tables = stage.ledger()
-                .rows(
-                        "select relname from pg_class where relnamespace = 'shop'::regnamespace and relkind in ('r', 'p') and not relispartition");
-        for (var table : tables)
-            await().ignoreExceptionsInstanceOf(DataAccessException.class)
-                    .untilAsserted(
-                            () -> jdbc.sql(ADD_COLUMN.replace("{table}", table)).update());
-        jdbc.sql("create or replace function shop.store_version() returns int language sql return "
-                        + (Migrations.latest() + 1))
-                .update();
-    }
-
     private static void place(Stage stage, int orders) {
         stage.ledger().placeUpTo(orders);
         stage.eventually(() ->
                 assertThat(stage.ledger().rows("select placed from control")).containsExactly(String.valueOf(orders)));
     }
 
-    private static void nextPhase(Stage stage, Release release, String copies, String... instances) throws Exception {
-        // From preview 4 on, one relay may hold all lanes.
-        int fewestRelays = List.of(Release.SECOND, Release.THIRD).contains(release) ? instances.length : 1;
+    private static void awaitWork(Stage stage, String instance) {
         var ledger = stage.ledger();
-        stage.eventually(
-                () -> assertThat(ledger.rows("select distinct owner from shop.outbox_lane where expires_at > now()"))
-                        .as("relays with lanes")
-                        .hasSizeBetween(fewestRelays, instances.length));
-        ledger.nextPhase();
-        deliverAgain(stage, copies);
-        stage.eventually(() -> assertThat(instances)
-                .anySatisfy(instance -> assertThat(ledger.workOf(instance, 1)).contains("retried")));
-        awaitWork(stage, instances);
-    }
-
-    private static void awaitWork(Stage stage, String... instances) {
-        var ledger = stage.ledger();
-        stage.eventually(() -> assertThat(instances)
-                .allSatisfy(
-                        instance -> assertThat(ledger.workOf(instance, TIMES)).containsAll(SHARED_WORK))
-                .flatExtracting(instance -> ledger.workOf(instance, TIMES))
-                .containsAll(EXCLUSIVE_WORK));
+        stage.eventually(() -> assertThat(ledger.workOf(instance, TIMES)).containsAll(WORK));
         stage.eventually(() -> assertThat(ledger.waitingIn("shop"))
                 .as("work for the next phase")
                 .contains(

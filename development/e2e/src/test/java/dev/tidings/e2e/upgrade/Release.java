@@ -3,7 +3,6 @@ package dev.tidings.e2e.upgrade;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.tidings.fixtures.Checkout;
-import dev.tidings.fixtures.FrozenRelease;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
@@ -26,27 +25,23 @@ record Release(String name, String commit, List<String> modules) {
     /** Has other packages and other tables. It shares only the broker with the current code. */
     static final Release FIRST = new Release("preview-1", "5072611", OF_A_SERVICE);
 
-    /** Runs on the same tables as the current code. */
-    static final Release SECOND = new Release("preview-2", "9e1fd961", OF_A_SERVICE);
+    /** The last release before the one stop. */
+    static final Release SIXTH = inFolders("preview-6", "b5f83c70");
 
-    static final Release THIRD = new Release("preview-3", "afad1c8e", OF_A_SERVICE);
-
-    static final Release FOURTH =
-            new Release("preview-4", "6f414867", List.of("core", "json", "rabbitmq", "postgres", "kafka"));
-
-    /** The newest release. It runs on the same tables too. */
-    static final Release PREVIOUS = of(FrozenRelease.newest());
-
-    /** Returns the releases after the fourth and before the newest. */
-    static List<Release> afterTheFourth() {
-        return FrozenRelease.older().stream().skip(4).map(Release::of).toList();
+    /** Returns the releases between these two. */
+    static List<Release> between() {
+        return List.of(
+                new Release("preview-2", "9e1fd961", OF_A_SERVICE),
+                new Release("preview-3", "afad1c8e", OF_A_SERVICE),
+                new Release("preview-4", "6f414867", List.of("core", "json", "rabbitmq", "postgres", "kafka")),
+                inFolders("preview-5", "18ddc02a"));
     }
 
     /** From preview 5 on, the modules are in these folders. */
-    private static Release of(FrozenRelease frozen) {
+    private static Release inFolders(String name, String commit) {
         return new Release(
-                frozen.name().replaceAll("[^a-z0-9]", "-"),
-                frozen.commit(),
+                name,
+                commit,
                 List.of("library/core", "adapters/json", "adapters/rabbitmq", "adapters/postgres", "adapters/kafka"));
     }
 
@@ -79,7 +74,7 @@ record Release(String name, String commit, List<String> modules) {
         }
     }
 
-    void unpack(Path directory, Path log) throws IOException, InterruptedException {
+    private void unpack(Path directory, Path log) throws IOException, InterruptedException {
         var archive = Tools.emptied(directory).resolve("source.zip");
         if (!Tools.succeeds(Checkout.ROOT, log, List.of("git", "archive", "--output=" + archive, commit))) {
             var problem =
@@ -98,7 +93,11 @@ record Release(String name, String commit, List<String> modules) {
         }
     }
 
-    Path directory() {
+    boolean hasAllTransports() {
+        return !modules.equals(OF_A_SERVICE);
+    }
+
+    private Path directory() {
         return BUILDS.resolve(name);
     }
 
@@ -107,7 +106,6 @@ record Release(String name, String commit, List<String> modules) {
         var byName = new TreeMap<Path, String>();
         for (var module : modules) {
             var folder = directory().resolve(module);
-            if (OF_A_SERVICE.stream().noneMatch(folder::endsWith)) continue;
             for (var jar : Tools.files(folder.resolve("target"), ".jar"))
                 byName.putIfAbsent(jar.getFileName(), jar.toString());
         }

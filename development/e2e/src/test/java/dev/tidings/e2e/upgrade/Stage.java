@@ -7,45 +7,52 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.e2e.change.Transport;
+import dev.tidings.e2e.kafka.SharedKafka;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.fixtures.Checkout;
+import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.postgres.PostgresBroker;
+import dev.tidings.rabbitmq.RabbitBroker;
+import dev.tidings.spi.Topology;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import dev.tidings.torture.process.KillableProcess;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
 
-/** A virtual host, a database and the processes of one test. Their logs stay in {@code target/rehearsal}. */
+/** A place on a broker, a database and the processes of one test. Their logs stay in {@code target/rehearsal}. */
 final class Stage implements AutoCloseable {
 
     private static final String LOG_SETTINGS = "-Dlogback.configurationFile="
             + Checkout.ROOT.resolve("development/torture/src/main/resources/logback.xml");
 
-    /** PostgreSQL fails a statement once if its result gains a column. Tidings repeats the work. */
-    private static final Pattern NEW_COLUMN =
-            Pattern.compile("does not match function result type|cached plan must not change result type");
-
     private final String name;
     private final Path logs;
-    private final RabbitNode rabbit = RabbitNode.shared();
+    private final Transport transport;
     private final String broker;
-    private final com.rabbitmq.client.Connection connection;
+    private com.rabbitmq.client.@Nullable Connection connection;
     private final HikariDataSource pool = new HikariDataSource();
     private final Ledger ledger;
     private final Map<String, KillableProcess> running = new ConcurrentHashMap<>();
+    private final Set<Path> mayLogErrors = new HashSet<>();
 
-    Stage(String name, EmbeddedDatabase server) throws Exception {
+    Stage(String name, EmbeddedDatabase server, Transport transport) throws Exception {
         this.name = name;
+        this.transport = transport;
         logs = Tools.emptied(Path.of("target/rehearsal", name));
         try (var admin = DriverManager.getConnection(server.jdbcUrl(), server.user(), server.password());
                 var statement = admin.createStatement()) {
@@ -56,13 +63,40 @@ final class Stage implements AutoCloseable {
         pool.setMinimumIdle(1);
         ledger = new Ledger(pool);
 
-        broker = rabbit.uri().resolve("/" + name).toString();
+        broker = switch (transport) {
+            case POSTGRES -> "";
+            case KAFKA -> SharedKafka.servers();
+            case RABBITMQ -> newVirtualHost();
+        };
+        declareUnansweredCommand();
+    }
+
+    private String newVirtualHost() throws Exception {
+        var rabbit = RabbitNode.shared();
+        var uri = rabbit.uri().resolve("/" + name).toString();
         var factory = new ConnectionFactory();
-        factory.setUri(broker);
+        factory.setUri(uri);
         rabbit.ctl("add_vhost", name);
         rabbit.ctl("set_permissions", "-p", name, factory.getUsername(), ".*", ".*", ".*");
         connection = factory.newConnection();
-        collect("stock.commands", "stock.inspect");
+        return uri;
+    }
+
+    /** The timeout of a command begins only when a queue has taken it. */
+    private void declareUnansweredCommand() {
+        try (var client = switch (transport) {
+            case POSTGRES -> PostgresBroker.of(pool);
+            case KAFKA -> KafkaBroker.builder(broker, "inspector").prefix(name).build();
+            case RABBITMQ -> RabbitBroker.builder(URI.create(broker)).build();
+        }) {
+            client.start();
+            client.declare(Topology.empty()
+                            .exchange("stock.commands")
+                            .queue("inspections")
+                            .bind("stock.commands", "stock.inspect", "inspections"))
+                    .toCompletableFuture()
+                    .join();
+        }
     }
 
     Ledger ledger() {
@@ -74,7 +108,7 @@ final class Stage implements AutoCloseable {
     }
 
     Channel channel() throws IOException {
-        return connection.createChannel();
+        return requireNonNull(connection).createChannel();
     }
 
     /** Returns a new queue without a consumer, which receives the messages of a type. */
@@ -86,8 +120,7 @@ final class Stage implements AutoCloseable {
         return queue;
     }
 
-    /** Starts a process, and returns the location from which it has loaded Tidings. */
-    String start(String instance, Program program, String... arguments) throws IOException {
+    private KillableProcess launch(String instance, Program program, String... arguments) throws IOException {
         // The last -cp counts.
         var words = new ArrayList<>(List.of(
                 LOG_SETTINGS,
@@ -95,13 +128,44 @@ final class Stage implements AutoCloseable {
                 String.join(File.pathSeparator, program.classPath()),
                 program.main().getName()));
         words.addAll(List.of(arguments));
-        var process = new KillableProcess(
-                instance,
-                logs,
-                Map.of("NAME", instance, "BROKER", broker, "DATABASE", pool.getJdbcUrl()),
-                words.toArray(String[]::new));
-        running.put(instance, process);
+        var variables = Map.of(
+                "NAME", instance,
+                "TRANSPORT", transport.name(),
+                "BROKER", broker,
+                "PREFIX", name,
+                "DATABASE", pool.getJdbcUrl() + "&ApplicationName=" + instance.replace(' ', '+'));
+        var process = new KillableProcess(instance, logs, variables, words.toArray(String[]::new));
         process.start();
+        return process;
+    }
+
+    /** Starts a process that must end by itself, and returns its log. */
+    String failToStart(String instance, Program program, String... arguments) throws IOException {
+        try (var process = launch(instance, program, arguments)) {
+            mayLogErrors.add(process.log().toPath());
+            eventually(
+                    () -> assertThat(process.isAlive()).as(instance + " runs").isFalse());
+            assertThat(ledger.rows("select instance from started union select instance from effect"))
+                    .doesNotContain(instance);
+            return Files.readString(process.log().toPath());
+        }
+    }
+
+    /** Suspends a process, and ends its sessions, as a long break of the network does. */
+    KillableProcess cutOff(String instance) throws IOException, InterruptedException {
+        var process = requireNonNull(running.get(instance));
+        mayLogErrors.add(process.log().toPath());
+        process.pause();
+        ledger.rows(
+                "select pg_terminate_backend(pid) from pg_stat_activity where datname = ? and application_name = ?",
+                name,
+                instance);
+        return process;
+    }
+
+    /** Starts a process, and returns the location from which it has loaded Tidings. */
+    String start(String instance, Program program, String... arguments) throws IOException {
+        running.put(instance, launch(instance, program, arguments));
         var library = "select library from started where instance = ?";
         eventually(() -> assertThat(ledger.rows(library, instance))
                 .as("the start of " + instance)
@@ -138,7 +202,9 @@ final class Stage implements AutoCloseable {
             for (var schema : schemas)
                 assertThat(ledger.waitingIn(schema)).as("work in " + schema).isEmpty();
             assertThat(ledger.violations(furtherEffects)).isEmpty();
-            assertThat(rabbit.ctl("list_queues", "--silent", "-p", name, "name", "messages")
+            if (transport != Transport.RABBITMQ) return;
+            assertThat(RabbitNode.shared()
+                            .ctl("list_queues", "--silent", "-p", name, "name", "messages")
                             .lines())
                     .filteredOn(queue -> queue.matches("(saga|sales|warehouse)\\..*"))
                     .isNotEmpty()
@@ -148,19 +214,15 @@ final class Stage implements AutoCloseable {
         assertThat(ledger.violations(furtherEffects)).isEmpty();
         // Retries and the other instance would hide an error.
         for (var log : Tools.files(logs, ".log"))
-            assertThat(Files.readAllLines(log))
-                    .as(log.toString())
-                    .filteredOn(
-                            line -> !line.matches(".* migration of schema \\w+ waits\\b.*")) // it gives way to traffic
-                    .noneMatch(line ->
-                            line.contains("ERROR") && !NEW_COLUMN.matcher(line).find());
+            if (!mayLogErrors.contains(log))
+                assertThat(Files.readAllLines(log)).as(log.toString()).noneMatch(line -> line.contains("ERROR"));
         System.out.println(name + ": " + ledger.report());
     }
 
     @Override
     public void close() {
         running.values().forEach(KillableProcess::close);
-        connection.abort();
+        if (connection != null) connection.abort();
         pool.close();
     }
 }

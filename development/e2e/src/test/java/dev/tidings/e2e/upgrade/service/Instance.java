@@ -10,6 +10,8 @@ import dev.tidings.Transaction;
 import dev.tidings.e2e.upgrade.service.Messages.Order;
 import dev.tidings.e2e.upgrade.service.Messages.Placed;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
 import java.net.URI;
@@ -49,13 +51,20 @@ final class Instance {
         return pool;
     }
 
+    /** {@code Program} drops the statement of a transport that a release lacks. */
     Tidings.Builder builder(String service, PostgresStore store) {
-        return Tidings.builder()
+        var builder = Tidings.builder()
                 .source("urn:rehearsal:" + service)
-                .broker(RabbitBroker.builder(URI.create(requireNonNull(System.getenv("BROKER"))))
-                        .build())
                 .format(CloudEventsJson.format())
                 .store(store);
+        var transport = requireNonNull(System.getenv("TRANSPORT"));
+        var address = requireNonNull(System.getenv("BROKER"));
+        var prefix = requireNonNull(System.getenv("PREFIX"));
+        if (transport.equals("POSTGRES")) return builder.broker(PostgresBroker.of(pool));
+        if (transport.equals("KAFKA"))
+            return builder.broker(
+                    KafkaBroker.builder(address, service).prefix(prefix).build());
+        return builder.broker(RabbitBroker.builder(URI.create(address)).build());
     }
 
     /** Starts Tidings, and tells the test where its classes come from. */
