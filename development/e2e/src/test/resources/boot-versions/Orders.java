@@ -11,6 +11,7 @@ import jakarta.persistence.Id;
 import java.util.UUID;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -42,10 +43,12 @@ public class Orders {
 
     private final EntityManager entities;
     private final Publisher publisher;
+    private final TransactionTemplate transactions;
 
-    public Orders(EntityManager entities, Publisher publisher) {
+    public Orders(EntityManager entities, Publisher publisher, TransactionTemplate transactions) {
         this.entities = entities;
         this.publisher = publisher;
+        this.transactions = transactions;
     }
 
     @PostMapping("/orders/{item}")
@@ -56,6 +59,20 @@ public class Orders {
         entities.persist(order);
         publisher.publish(new OrderPlaced(order.id, item));
         if (item.equals("unicorn")) throw new IllegalStateException("out of stock");
+    }
+
+    /** Returns the name of the exception of a commit that the database refuses. */
+    @PostMapping("/orders/failed-commit/{publishes}")
+    public String failToCommit(@PathVariable boolean publishes) {
+        try {
+            transactions.executeWithoutResult(status -> {
+                if (publishes) publisher.publish(new OrderPlaced(UUID.randomUUID(), "seat"));
+                entities.createNativeQuery("insert into seat values (1), (1)").executeUpdate();
+            });
+            return "committed";
+        } catch (RuntimeException e) {
+            return e.getClass().getSimpleName();
+        }
     }
 
     @Subscribe(queue = "shipping.queue", concurrency = 1)

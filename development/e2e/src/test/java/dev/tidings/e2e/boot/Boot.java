@@ -20,8 +20,9 @@ record Boot(String name, String version, String details, List<String> dependenci
             "org.springframework.boot.autoconfigure.amqp",
             List.of(STARTER + "web", STARTER + "amqp", "org.flywaydb:flyway-core"));
 
+    /** Not 4.0.11 and 4.1.4: their modules for tracing were not available. */
     static final List<Boot> SUPPORTED = List.of(
-            V3_5, four("4.0", "4.0.11", "amqp"), four("4.1", "4.1.4", "amqp"), four("4.2", "4.2.1", "rabbitmq"));
+            V3_5, four("4.0", "4.0.10", "amqp"), four("4.1", "4.1.3", "amqp"), four("4.2", "4.2.1", "rabbitmq"));
 
     /** Each version beside Spring Kafka, and the oldest also without it. */
     static final List<Boot> ON_KAFKA = Stream.concat(

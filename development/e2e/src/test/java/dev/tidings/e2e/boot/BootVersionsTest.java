@@ -105,6 +105,7 @@ class BootVersionsTest {
             channel.queueDeclare(WITNESS, false, true, false, null);
             channel.queueBind(WITNESS, "order.events", "#");
 
+            aFailedCommitHasTheExceptionOfSpring(application);
             onlyTheCommittedOrderLeaves(application, database, channel);
             aDuplicateTakesEffectOnce(database, channel);
             healthAndMetricsShowTidings(application);
@@ -128,6 +129,14 @@ class BootVersionsTest {
             assertThat(application.log())
                     .contains("APPLICATION FAILED TO START", "Add com.fasterxml.jackson.core:jackson-annotations:2.21");
         }
+    }
+
+    private static void aFailedCommitHasTheExceptionOfSpring(RunningApplication application) throws Exception {
+        var withoutMessage = application.post("/orders/failed-commit/false", "plain").body();
+
+        assertThat(application.post("/orders/failed-commit/true", "publishing").body())
+                .endsWith("Exception")
+                .isEqualTo(withoutMessage);
     }
 
     private static void onlyTheCommittedOrderLeaves(
