@@ -50,9 +50,7 @@ public interface Subscription {
      *
      * @param exchange the type's exchange, or one of its {@linkplain EventType#otherExchanges() others}
      */
-    default <T> Subscription on(String exchange, Class<T> type, MessageHandler<? super T> handler) {
-        return QueueSubscription.from(this).on(exchange, type, handler);
-    }
+    <T> Subscription on(String exchange, Class<T> type, MessageHandler<? super T> handler);
 
     /**
      * Adds a handler that takes a list of waiting messages. Otherwise as {@link #on}. The subscription is then
@@ -63,14 +61,10 @@ public interface Subscription {
      * So does each message without a store, and if a {@link MessageInterceptor} or {@link #around} surrounds
      * the handler; the log then warns at the start. The {@link #timeout} is for the whole list.
      */
-    default <T> Subscription onBatch(Class<T> type, BatchHandler<T> handler) {
-        return QueueSubscription.from(this).onBatch(type, handler);
-    }
+    <T> Subscription onBatch(Class<T> type, BatchHandler<T> handler);
 
     /** Adds a handler that takes a list from one exchange. See {@link #on(String, Class, MessageHandler)}. */
-    default <T> Subscription onBatch(String exchange, Class<T> type, BatchHandler<T> handler) {
-        return QueueSubscription.from(this).onBatch(exchange, type, handler);
-    }
+    <T> Subscription onBatch(String exchange, Class<T> type, BatchHandler<T> handler);
 
     /**
      * Binds the queue with these keys or patterns for a type, instead of the type's own routing key. For a type whose
@@ -80,9 +74,7 @@ public interface Subscription {
      * @param type has a handler here. The keys also select among the subclasses that this handler gets
      * @param keys each must be able to match the type's pattern, as {@code order.eu} matches {@code order.*}
      */
-    default Subscription routingKeys(Class<?> type, String... keys) {
-        return QueueSubscription.from(this).routingKeys(type, keys);
-    }
+    Subscription routingKeys(Class<?> type, String... keys);
 
     /**
      * Adds a handler for all messages of an exchange whose routing key matches a pattern, as for an audit log. It gets
@@ -99,9 +91,7 @@ public interface Subscription {
      * @param pattern words with dots between them; {@code *} matches one word, and {@code #} any number of words
      * @throws ConfigurationException if the pattern is invalid, or if a message could match two patterns here
      */
-    default Subscription onPattern(String exchange, String pattern, MessageHandler<RawData> handler) {
-        return QueueSubscription.from(this).onPattern(exchange, pattern, handler);
-    }
+    Subscription onPattern(String exchange, String pattern, MessageHandler<RawData> handler);
 
     /**
      * Hands each event of an exchange whose routing key matches a pattern to a sink, such as the client of another broker.
@@ -122,9 +112,7 @@ public interface Subscription {
      * @param pattern as for {@link #onPattern}; {@code #} matches all
      * @throws ConfigurationException if the pattern is invalid, or if an event could match two patterns here
      */
-    default Subscription forward(String exchange, String pattern, Sink sink) {
-        return QueueSubscription.from(this).forward(exchange, pattern, sink);
-    }
+    Subscription forward(String exchange, String pattern, Sink sink);
 
     /**
      * Adds a handler for a command. Its reply goes to the sender when the handler's transaction commits. Needs a store.
@@ -196,18 +184,14 @@ public interface Subscription {
      *
      * @param timeout for each message, also in a batch; positive, and at most a day
      */
-    default Subscription timeout(Duration timeout) {
-        return QueueSubscription.from(this).timeout(timeout);
-    }
+    Subscription timeout(Duration timeout);
 
     /**
      * Runs each call of a handler on a new platform thread. For handlers that compute for long, or block in native code.
      * Default: a new virtual thread, which costs less. If such handlers occupy all carriers of virtual threads, other work
      * waits for a moment, until Tidings lets the JVM start more.
      */
-    default Subscription platformThreads() {
-        return QueueSubscription.from(this).platformThreads();
-    }
+    Subscription platformThreads();
 
     /**
      * Handles messages without the inbox: faster, but a message that comes twice is handled twice. For handlers without
@@ -241,18 +225,14 @@ public interface Subscription {
      * @param place holds the name of a type, or the value that the type declares for this place: its routing key, or a
      *     header of {@link BinaryMode} with the name of the header or field. Any other value is an unknown type
      */
-    default Subscription typeFrom(Place place) {
-        return QueueSubscription.from(this).typeFrom(place);
-    }
+    Subscription typeFrom(Place place);
 
     /**
      * Lets {@link #typeFrom} and {@link #idFrom} win over {@code cloudEvents_*} headers. For a publisher that copies the
      * headers of a received message to its own, as a {@code Function} of Spring Cloud Stream does. The subscription then
      * ignores these headers in all messages, also in those of Tidings.
      */
-    default Subscription alwaysBare() {
-        return QueueSubscription.from(this).alwaysBare();
-    }
+    Subscription alwaysBare();
 
     /**
      * Sets where a bare message has its id. Of the messages with the same type and id, only one takes effect. So the id
@@ -262,17 +242,13 @@ public interface Subscription {
      *
      * @param place a field, a header or the message id
      */
-    default Subscription idFrom(Place place) {
-        return QueueSubscription.from(this).idFrom(place);
-    }
+    Subscription idFrom(Place place);
 
     /**
      * Says that other programs send only one message of each type for each subject, so that its subject may be its id.
      * Without it, Tidings reports such messages as {@code risky-setup}, because it skips the later ones as duplicates.
      */
-    default Subscription idIsSubject() {
-        return QueueSubscription.from(this).idIsSubject();
-    }
+    Subscription idIsSubject();
 
     /**
      * Sets where a bare message has its subject. An {@link #ordered()} subscription needs it. Default: no subject.
@@ -280,9 +256,7 @@ public interface Subscription {
      * <p>Without a value there, an ordered subscription takes the {@link Subject} of the data. If that is missing too, the
      * message has no order, and the log reports the first one.
      */
-    default Subscription subjectFrom(Place place) {
-        return QueueSubscription.from(this).subjectFrom(place);
-    }
+    Subscription subjectFrom(Place place);
 
     /**
      * Sets the source of bare messages. Default: {@code urn:tidings:bare:<type>}, followed by {@code :<exchange>} on
@@ -292,14 +266,10 @@ public interface Subscription {
      *
      * @param types records, event classes or sealed interfaces; none means all types without a source of their own
      */
-    default Subscription assumeSource(URI source, Class<?>... types) {
-        return QueueSubscription.from(this).assumeSource(source, types);
-    }
+    Subscription assumeSource(URI source, Class<?>... types);
 
     /** Delivers each message to every instance, without notice of missed ones. See {@link #broadcast(Runnable)}. */
-    default Subscription broadcast() {
-        return QueueSubscription.from(this).broadcast();
-    }
+    Subscription broadcast();
 
     /**
      * Delivers each message to every running instance, for state in memory such as a cache. Each instance has a queue
@@ -316,9 +286,7 @@ public interface Subscription {
      *     connection or a pause, and after a dropped message. Clear the whole cache here. It runs beside the handlers,
      *     without a transaction, and again if it throws an exception
      */
-    default Subscription broadcast(Runnable whenMissed) {
-        return QueueSubscription.from(this).broadcast(whenMissed);
-    }
+    Subscription broadcast(Runnable whenMissed);
 
     /**
      * Lets {@link #answer} reply to further AMQP {@code reply-to} addresses. By default it replies only to temporary
@@ -335,9 +303,7 @@ public interface Subscription {
      *
      * @param addresses names of queues, which may end in {@code *} for any rest, or {@code exchange/routingKey}
      */
-    default Subscription allowReplyTo(String... addresses) {
-        return QueueSubscription.from(this).allowReplyTo(addresses);
-    }
+    Subscription allowReplyTo(String... addresses);
 
     /**
      * Continues the work of other queues of this service, for the types that they no longer handle: waiting messages,
@@ -349,18 +315,14 @@ public interface Subscription {
      *
      * @param queues none says that this queue does new work, although it looks like a rename
      */
-    default Subscription formerly(String... queues) {
-        return QueueSubscription.from(this).formerly(queues);
-    }
+    Subscription formerly(String... queues);
 
     /**
      * Says that services with other stores read this queue on purpose, so that this service does not report
      * {@code queue-shared}. Each message reaches only one of them, and a store detects only its own duplicates. The
      * instances of one store do not need it.
      */
-    default Subscription shared() {
-        return QueueSubscription.from(this).shared();
-    }
+    Subscription shared();
 
     /** Wraps the handlers that were added so far, for frameworks that bind a context to the thread. */
     Subscription around(UnaryOperator<MessageHandler<?>> wrapping);

@@ -14,6 +14,7 @@ import dev.tidings.internal.bridge.Received;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.store.ArchiveSettings;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.text.Placeholders;
 import dev.tidings.internal.transaction.JoinedConnection;
@@ -320,7 +321,7 @@ public final class Tidings implements AutoCloseable {
         private @Nullable URI source;
         private @Nullable Broker broker;
         private @Nullable MessageFormat format;
-        private @Nullable Store store;
+        private @Nullable StoreParts store;
         private @Nullable Transactions transactions;
         private RelaySettings relay = RelaySettings.DEFAULT;
         private Duration inboxRetention = Duration.ofDays(7);
@@ -378,7 +379,7 @@ public final class Tidings implements AutoCloseable {
          * message may take effect more than once.
          */
         public Builder store(Store store) {
-            this.store = store;
+            this.store = store.parts();
             return this;
         }
 

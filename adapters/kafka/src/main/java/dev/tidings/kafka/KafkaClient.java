@@ -4,12 +4,9 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.internal.broker.BrokerNotes;
-import dev.tidings.internal.broker.DeclaredTypes;
 import dev.tidings.internal.broker.HostedService;
-import dev.tidings.internal.broker.QueueAdmin;
-import dev.tidings.internal.broker.QueueReaders;
-import dev.tidings.internal.broker.ReaderTags;
-import dev.tidings.internal.broker.Routing;
+import dev.tidings.internal.broker.LocalDelivery;
+import dev.tidings.internal.broker.Prefetches;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.kafka.internal.admin.ClusterOperations;
@@ -26,6 +23,7 @@ import dev.tidings.kafka.internal.consumer.GroupReader;
 import dev.tidings.kafka.internal.consumer.QueueReader;
 import dev.tidings.kafka.internal.consumer.TemporaryReader;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
@@ -50,7 +48,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The broker that {@link KafkaBroker} describes. Its supervisor and the reader of each queue have a thread. */
-final class KafkaClient implements Broker, KafkaOperations.Source {
+final class KafkaClient implements Broker, HostedService.Host, KafkaOperations.Source {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
     private static final Set<Capability> CAPABILITIES = Set.of(Capability.KEYS);
     private static final Duration READERS_END_WITHIN = Duration.ofSeconds(7);
@@ -65,6 +63,7 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
     private final Supervisor supervisor;
     private final Publishing publishing;
     private final Lags lags;
+    private final BrokerAdmin admin;
     private final Set<String> declaredQueues = ConcurrentHashMap.newKeySet();
     private final Set<String> declaredTopics = ConcurrentHashMap.newKeySet();
     private final List<QueueReader> readers = new CopyOnWriteArrayList<>();
@@ -76,6 +75,16 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
         this.supervisor = new Supervisor(cluster);
         this.publishing = new Publishing(cluster);
         this.lags = new Lags(cluster, supervisor::isForbiddenLeftover);
+        this.admin = new BrokerAdmin(
+                new KafkaQueueAdmin(cluster, supervisor),
+                new TopicRouting(cluster),
+                cluster.settings().tags(),
+                new GroupMembers(cluster),
+                new Prefetches(),
+                LocalDelivery.NEVER,
+                cluster.keyTypes(),
+                this,
+                null);
     }
 
     @Override
@@ -102,13 +111,6 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
         declaredQueues.addAll(topology.queues());
         declaredTopics.addAll(topology.exchanges());
         return supervisor.declare(topology);
-    }
-
-    @Override
-    public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
-        // Tidings itself sends only dead letters this way.
-        if (!message.routingKey().endsWith(".dlq")) cluster.keyTypes().publishedWithoutKey();
-        return publish(message, null, true);
     }
 
     @Override
@@ -184,14 +186,23 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
     }
 
     @Override
-    public <T> @Nullable T adapterPort(Class<T> port) {
-        if (port == KafkaOperations.Source.class) return port.cast(this);
-        if (port == ReaderTags.class) return port.cast(cluster.settings().tags());
-        if (port == HostedService.Host.class) return port.cast((HostedService.Host) supervisor.keeper()::serve);
-        if (port == Routing.class) return port.cast(new TopicRouting(cluster));
-        if (port == DeclaredTypes.class) return port.cast(cluster.keyTypes());
-        if (port == QueueReaders.class) return port.cast(new GroupMembers(cluster));
-        return port == QueueAdmin.class ? port.cast(new KafkaQueueAdmin(cluster, supervisor)) : null;
+    public BrokerAdmin admin() {
+        return admin;
+    }
+
+    @Override
+    public void serve(HostedService service) {
+        supervisor.keeper().serve(service);
+    }
+
+    @Override
+    public int heldConnections() {
+        return 0;
+    }
+
+    @Override
+    public boolean takesMessages() {
+        return status() instanceof BrokerStatus.Connected;
     }
 
     @Override

@@ -1,10 +1,8 @@
 package dev.tidings.kafka;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.internal.broker.QueueReaders;
 import dev.tidings.internal.broker.ReaderTag;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.QueueDepth;
@@ -34,7 +32,7 @@ class GroupMembersTest {
             BrokerSteps.declared(broker, names.topology());
             var tag = new ReaderTag(1, false, "urn:former", "store");
             former.settings().tags().put(names.queue(), () -> tag);
-            var readers = requireNonNull(broker.adapterPort(QueueReaders.class));
+            var readers = broker.admin().readers();
             try (var member = former.settings().newMember(names.queue())) {
                 member.subscribe(List.of(names.exchange()));
                 await().ignoreException(NoOffsetForPartitionException.class).until(() -> {

@@ -237,6 +237,6 @@ class KafkaBrokerTest {
     }
 
     private static PublishOutcome publish(Broker broker, OutgoingMessage message) {
-        return broker.publish(message).toCompletableFuture().join();
+        return broker.publish(message, null, true).toCompletableFuture().join();
     }
 }

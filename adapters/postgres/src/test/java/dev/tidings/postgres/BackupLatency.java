@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -69,14 +70,14 @@ final class BackupLatency {
     private static long[] measure(HikariDataSource pool, long seconds) throws Exception {
         var keepers = new ArrayList<Housekeeper>();
         for (int i = 0; i < INSTANCES; i++) {
-            var keeper = new InboxKeeper(PostgresStore.of(pool, SCHEMA).inbox(), Duration.ofDays(7));
+            var keeper = new InboxKeeper(PostgresStore.of(pool, SCHEMA).parts().inbox(), Duration.ofDays(7));
             keeper.handled(key());
             keepers.add(new Housekeeper(Environment.system()));
             keepers.getLast().add("inbox-keeper", keeper);
             keepers.getLast().start();
         }
         try (var threads = Executors.newFixedThreadPool(THREADS)) {
-            var inbox = PostgresStore.of(pool, SCHEMA).inbox();
+            var inbox = PostgresStore.of(pool, SCHEMA).parts().inbox();
             long end = System.nanoTime() + seconds * 1_000_000_000;
             Callable<List<Long>> using = () -> use(pool, inbox, end);
             var all = new ArrayList<Long>();
@@ -94,7 +95,7 @@ final class BackupLatency {
             long began = System.nanoTime();
             inbox.look(List.of(Inbox.Sought.of(key)));
             try (var connection = pool.getConnection()) {
-                inbox.add(connection, List.of(key));
+                inbox.add(connection, List.of(key), Map.of());
             }
             times.add(System.nanoTime() - began);
             Thread.sleep(Duration.ofNanos(PAUSE_NANOS));

@@ -95,7 +95,8 @@ class CloseTest {
         stranger.start();
         await().until(
                         () -> { // wait until the instance fetches no more
-                            stranger.publish(new OutgoingMessage("", QUEUE, MessageProperties.none(), new byte[0]));
+                            stranger.publish(
+                                    new OutgoingMessage("", QUEUE, MessageProperties.none(), new byte[0]), null, true);
                             return world.broker().waiting(QUEUE) > 0;
                         });
         gate.open();

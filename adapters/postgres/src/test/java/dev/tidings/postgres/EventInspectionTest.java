@@ -1,6 +1,6 @@
 package dev.tidings.postgres;
 
-import static dev.tidings.testkit.contract.store.StoreSteps.begin;
+import static dev.tidings.fixtures.store.StoreSteps.begin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.eventstore.ExpectedVersion;

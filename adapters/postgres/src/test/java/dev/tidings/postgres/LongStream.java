@@ -49,10 +49,10 @@ final class LongStream {
         this.transactions = Transactions.jdbc(pool);
         this.store = PostgresStore.of(pool, schema);
         transactions.call(open -> {
-            store.projectionLog().define(open.get(), "moves", MOVED);
+            store.parts().projectionLog().define(open.get(), "moves", MOVED);
             return true;
         });
-        store.projectionLog().register(new Registration("moves", "moves", 1, true, false, Map.of()));
+        store.parts().projectionLog().register(new Registration("moves", "moves", 1, true, false, Map.of()));
     }
 
     void grow(GrownTables tables) throws SQLException {
@@ -68,11 +68,11 @@ final class LongStream {
                 "append tagged events with an id",
                 () -> append("a" + ++number, event("thing:old", "place:all"), event("thing:old")));
         all.put("repeat a tagged append", () -> append("again", event("thing:old")));
-        all.put("read ten events", () -> store.events().read(STREAM, 0, 10));
-        all.put("read ten events for a projection", () -> store.events().next(0, MOVED, 10));
+        all.put("read ten events", () -> store.parts().events().read(STREAM, 0, 10));
+        all.put("read ten events for a projection", () -> store.parts().events().next(0, MOVED, 10));
         all.put("read ten events of a boundary", () -> readTagged(List.of("thing:old")));
         all.put("read ten events with two tags", () -> readTagged(List.of("thing:old", "place:all")));
-        all.put("wait for a projection", () -> store.projectionLog().hasApplied("moves", STREAM, 20_000));
+        all.put("wait for a projection", () -> store.parts().projectionLog().hasApplied("moves", STREAM, 20_000));
         return all;
     }
 
@@ -83,10 +83,11 @@ final class LongStream {
 
     private void append(@Nullable String id, EventContent... events) throws Exception {
         var append = new Append(id, STREAM, ExpectedVersion.any(), List.of(events));
-        transactions.call(open -> store.events().append(open.get(), append));
+        transactions.call(open -> store.parts().events().append(open.get(), append));
     }
 
     private void readTagged(List<String> all) throws Exception {
-        transactions.call(open -> store.events().readTagged(open.get(), new TagQuery(MOVED, List.of(all)), 1_000, 10));
+        transactions.call(
+                open -> store.parts().events().readTagged(open.get(), new TagQuery(MOVED, List.of(all)), 1_000, 10));
     }
 }

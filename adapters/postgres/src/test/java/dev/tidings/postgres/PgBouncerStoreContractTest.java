@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.fixtures.store.StoreContract;
 import dev.tidings.postgres.fixtures.OwnSchema;
 import dev.tidings.postgres.fixtures.PrivatePgBouncer;
 import dev.tidings.postgres.fixtures.SharedDatabase;
-import dev.tidings.testkit.contract.store.StoreContract;
-import dev.tidings.testkit.contract.store.StoreFixture;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

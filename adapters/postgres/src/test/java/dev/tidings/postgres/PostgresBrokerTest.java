@@ -39,6 +39,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,7 @@ class PostgresBrokerTest {
     }
 
     private static PublishOutcome publish(Broker broker, OutgoingMessage message) {
-        return broker.publish(message).toCompletableFuture().join();
+        return broker.publish(message, null, true).toCompletableFuture().join();
     }
 
     @Test
@@ -147,7 +148,7 @@ class PostgresBrokerTest {
                         message(names.exchange(), "\0", "nul"),
                         names.message("b"),
                         names.message("c"))
-                .map(broker::publish)
+                .map(message -> broker.publish(message, null, true))
                 .toList();
         assertThat(verdicts)
                 .extracting(each -> each.toCompletableFuture().join() instanceof PublishOutcome.Confirmed)
@@ -196,10 +197,11 @@ class PostgresBrokerTest {
         var target = world.broker().connect();
         var refusing = new ForwardingBroker(target) {
             @Override
-            public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+            public CompletionStage<PublishOutcome> publish(
+                    OutgoingMessage message, @Nullable String key, boolean mustRoute) {
                 return message.body()[0] == 'b'
                         ? CompletableFuture.completedStage(new PublishOutcome.Refused("full"))
-                        : super.publish(message);
+                        : super.publish(message, key, mustRoute);
             }
         };
 

@@ -1,8 +1,8 @@
 package dev.tidings.postgres;
 
+import dev.tidings.fixtures.store.StoreContract;
 import dev.tidings.postgres.fixtures.SharedSchema;
-import dev.tidings.testkit.contract.store.StoreContract;
-import dev.tidings.testkit.contract.store.StoreFixture;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The store contract on PostgreSQL 18. */

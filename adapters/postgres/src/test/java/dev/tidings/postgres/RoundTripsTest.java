@@ -25,7 +25,7 @@ import dev.tidings.postgres.fixtures.Orders.Placed;
 import dev.tidings.postgres.fixtures.Orders.ReserveGoods;
 import dev.tidings.postgres.fixtures.World;
 import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -152,7 +152,7 @@ class RoundTripsTest {
             @Override
             @SuppressWarnings("UnnecessaryMethodReference") // it hides the other interfaces
             public ServiceRecords serviceRecords() {
-                return store.serviceRecords()::record;
+                return store.parts().serviceRecords()::record;
             }
         };
 

@@ -122,7 +122,7 @@ class StaleStatisticsTest {
     @Test
     void dead_letters_are_discarded_by_their_keys() throws Exception {
         fillAfterAnalyze("unhandled", DEAD_LETTERS);
-        var letters = PostgresStore.of(single, world.schema()).deadLetters();
+        var letters = PostgresStore.of(single, world.schema()).parts().deadLetters();
         var two = UnhandledFilter.ALL.ids(Set.of(6401L, 6402L));
 
         assertThat(rowsRead("unhandled", () -> letters.discard(two, "obsolete")))

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.fixtures.store.StoreSteps;
 import dev.tidings.postgres.fixtures.OwnSchema;
 import dev.tidings.postgres.fixtures.SharedSchema;
 import dev.tidings.saga.Sagas.SagaView;
 import dev.tidings.spi.store.Backlog;
-import dev.tidings.testkit.contract.store.StoreSteps;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

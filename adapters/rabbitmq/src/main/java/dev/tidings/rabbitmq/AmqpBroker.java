@@ -3,14 +3,19 @@ package dev.tidings.rabbitmq;
 import com.rabbitmq.client.Connection;
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
+import dev.tidings.Trouble;
 import dev.tidings.internal.background.AllSteps;
+import dev.tidings.internal.broker.DeclaredTypes;
+import dev.tidings.internal.broker.HostedService;
 import dev.tidings.internal.broker.KnownTopology;
+import dev.tidings.internal.broker.LocalDelivery;
 import dev.tidings.internal.broker.PrefetchWindow;
 import dev.tidings.internal.broker.Prefetches;
-import dev.tidings.internal.broker.QueueAdmin;
+import dev.tidings.internal.broker.QueueReaders;
 import dev.tidings.internal.broker.ReaderTags;
 import dev.tidings.internal.broker.Routing;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.OutgoingMessage;
@@ -61,8 +66,7 @@ final class AmqpBroker implements Broker {
     private final ConnectionSupervisor consuming;
     private final PublishingSide publishingSide;
     private final ConsumingSide consumingSide;
-    private final QueueAdmin admin;
-    private final Routing routing;
+    private final BrokerAdmin admin;
     private volatile boolean closed;
 
     AmqpBroker(
@@ -86,9 +90,19 @@ final class AmqpBroker implements Broker {
         this.publishing = new ConnectionSupervisor("publishing", connector, publishingSide, conditions, environment);
         this.consuming = new ConnectionSupervisor(
                 "consuming", connectors.apply("consuming"), consumingSide, conditions, environment);
-        this.routing = new Bindings(this::connection, connector.vhost(), topology, existing);
-        this.admin = new RabbitQueueAdmin(
+        var routing = new Bindings(this::connection, connector.vhost(), topology, existing);
+        var queues = new RabbitQueueAdmin(
                 this::connection, topology, existing, List.of(publishingSide.topology(), consumingSide.topology));
+        this.admin = new BrokerAdmin(
+                queues,
+                routing,
+                tags,
+                QueueReaders.UNKNOWN,
+                prefetches,
+                LocalDelivery.NEVER,
+                DeclaredTypes.IGNORED,
+                HostedService.Host.INDIFFERENT,
+                known);
     }
 
     private BrokerStatus publishingStatus() {
@@ -117,7 +131,7 @@ final class AmqpBroker implements Broker {
     }
 
     @Override
-    public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+    public CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
         return publishingSide.publish(message, priority);
     }
 
@@ -195,12 +209,33 @@ final class AmqpBroker implements Broker {
     }
 
     @Override
-    public <T> @Nullable T adapterPort(Class<T> port) {
-        if (port == KnownTopology.class) return port.cast(known);
-        if (port == Routing.class) return port.cast(routing);
-        if (port == Prefetches.class) return port.cast(prefetches);
-        if (port == ReaderTags.class) return port.cast(tags);
-        return port == QueueAdmin.class ? port.cast(admin) : null;
+    public BrokerAdmin admin() {
+        return admin;
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return Set.of(Capability.QUEUE_ORDER, Capability.SHARED_MESSAGES, Capability.REDELIVERY_ON_DISCONNECT);
+    }
+
+    @Override
+    public String system() {
+        return "rabbitmq";
+    }
+
+    @Override
+    public int heldConnections() {
+        return 0;
+    }
+
+    @Override
+    public Map<String, Duration> ages(Collection<String> queues) {
+        return Map.of();
+    }
+
+    @Override
+    public List<Trouble> troubles() {
+        return List.of();
     }
 
     @Override

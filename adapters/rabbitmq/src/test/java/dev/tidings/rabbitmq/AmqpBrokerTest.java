@@ -103,7 +103,7 @@ class AmqpBrokerTest {
 
     private static PublishOutcome publish(Broker broker, Object header) {
         var properties = MessageProperties.none().headers(Map.of("header", header));
-        return broker.publish(new OutgoingMessage("amq.topic", "nobody", properties, new byte[1]))
+        return broker.publish(new OutgoingMessage("amq.topic", "nobody", properties, new byte[1]), null, true)
                 .toCompletableFuture()
                 .join();
     }

@@ -93,7 +93,8 @@ class DeepHeadersTest {
         declared("there.queue");
         var properties = MessageProperties.none().messageId("deep").headers(Map.of("deep", tables(40)));
 
-        var outcome = broker.publish(new OutgoingMessage("", "not-there.queue", properties, new byte[] {1}));
+        var outcome =
+                broker.publish(new OutgoingMessage("", "not-there.queue", properties, new byte[] {1}), null, true);
 
         assertThat(outcome.toCompletableFuture().join()).isInstanceOf(PublishOutcome.Unroutable.class);
     }

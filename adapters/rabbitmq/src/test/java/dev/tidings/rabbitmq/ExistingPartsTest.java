@@ -240,7 +240,9 @@ class ExistingPartsTest {
     }
 
     private PublishOutcome publish(Broker broker) {
-        return broker.publish(names.message("hello")).toCompletableFuture().join();
+        return broker.publish(names.message("hello"), null, true)
+                .toCompletableFuture()
+                .join();
     }
 
     private static void declare(Broker broker, Topology topology) {

@@ -50,7 +50,9 @@ class ExpiredTokenTest {
 
             var message = new OutgoingMessage("", "late", MessageProperties.none(), new byte[] {1});
             await().until(
-                            () -> broker.publish(message).toCompletableFuture().get(),
+                            () -> broker.publish(message, null, true)
+                                    .toCompletableFuture()
+                                    .get(),
                             PublishOutcome.Confirmed.class::isInstance);
             broker.consume("late", 1, deliveries::add);
 

@@ -15,7 +15,7 @@ class FirstPublishTest {
         try (var broker = PatientClient.builder(SharedBroker.started().uri()).build()) {
             var message = new OutgoingMessage("", "first.queue", MessageProperties.none(), new byte[1]);
             var outcome = broker.declare(Topology.empty().queue("first.queue"))
-                    .thenCompose(declared -> broker.publish(message));
+                    .thenCompose(declared -> broker.publish(message, null, true));
 
             broker.start();
 

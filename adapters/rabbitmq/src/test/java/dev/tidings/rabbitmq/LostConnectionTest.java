@@ -56,7 +56,7 @@ class LostConnectionTest {
             proxy.freeze();
             var large = new OutgoingMessage("", "lost.queue", MessageProperties.none(), new byte[4 * 1024 * 1024]);
             var verdicts = IntStream.range(0, 16)
-                    .mapToObj(i -> broker.publish(large).toCompletableFuture())
+                    .mapToObj(i -> broker.publish(large, null, true).toCompletableFuture())
                     .toList();
 
             await().until(() -> verdicts.stream().allMatch(CompletableFuture::isDone));
@@ -133,7 +133,8 @@ class LostConnectionTest {
     }
 
     private static CompletableFuture<PublishOutcome> publish(Broker broker) {
-        return broker.publish(new OutgoingMessage("", "lost.queue", MessageProperties.none(), new byte[] {1}))
+        return broker.publish(
+                        new OutgoingMessage("", "lost.queue", MessageProperties.none(), new byte[] {1}), null, true)
                 .toCompletableFuture();
     }
 }

@@ -35,7 +35,8 @@ class OlderClientTest {
                 delivery.ack();
             });
 
-            var outcome = broker.publish(new OutgoingMessage("", queue, MessageProperties.none(), new byte[bytes]))
+            var outcome = broker.publish(
+                            new OutgoingMessage("", queue, MessageProperties.none(), new byte[bytes]), null, true)
                     .toCompletableFuture()
                     .get();
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.fixtures.store.StoreSteps;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
-import dev.tidings.testkit.contract.store.StoreSteps;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

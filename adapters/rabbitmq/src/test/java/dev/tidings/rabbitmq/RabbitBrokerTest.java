@@ -99,7 +99,8 @@ class RabbitBrokerTest {
         }
         var message = new OutgoingMessage("deleted.events", "any", MessageProperties.none(), new byte[] {1});
 
-        await().until(() -> broker.publish(message).toCompletableFuture().join() instanceof PublishOutcome.Confirmed);
+        await().until(() ->
+                broker.publish(message, null, true).toCompletableFuture().join() instanceof PublishOutcome.Confirmed);
     }
 
     @Test
@@ -209,7 +210,8 @@ class RabbitBrokerTest {
         try {
             // RabbitMQ blocks a connection only when it publishes.
             await().until(() -> {
-                broker.publish(new OutgoingMessage("", "alarm.queue", MessageProperties.none(), new byte[] {1}));
+                broker.publish(
+                        new OutgoingMessage("", "alarm.queue", MessageProperties.none(), new byte[] {1}), null, true);
                 return broker.status() instanceof BrokerStatus.Blocked;
             });
             assertThat(publish("alarm.queue")).isInstanceOf(PublishOutcome.NotSent.class);
@@ -240,7 +242,10 @@ class RabbitBrokerTest {
             var publishers = new ArrayList<CompletableFuture<PublishOutcome>>();
             for (int i = 0; i < 48; i++)
                 publishers.add(CompletableFuture.supplyAsync(
-                        () -> own.publish(large).toCompletableFuture().join(), Thread::startVirtualThread));
+                        () -> own.publish(large, null, true)
+                                .toCompletableFuture()
+                                .join(),
+                        Thread::startVirtualThread));
 
             await().until(() -> publishers.stream().allMatch(CompletableFuture::isDone));
             own.close(); // ends, although the socket takes nothing
@@ -255,7 +260,7 @@ class RabbitBrokerTest {
         declared(Topology.empty().queue("header.queue"));
         var properties = MessageProperties.none().headers(Map.of("huge", "x".repeat(200_000)));
 
-        var outcome = broker.publish(new OutgoingMessage("", "header.queue", properties, new byte[] {1}));
+        var outcome = broker.publish(new OutgoingMessage("", "header.queue", properties, new byte[] {1}), null, true);
 
         assertThat(outcome.toCompletableFuture().join()).isInstanceOf(PublishOutcome.Refused.class);
         await().until(() -> publish("header.queue") instanceof PublishOutcome.Confirmed);
@@ -266,7 +271,7 @@ class RabbitBrokerTest {
         declared(Topology.empty().queue("bystander.queue"));
         var huge = MessageProperties.none().headers(Map.of("huge", new byte[130_700]));
         for (int i = 0; i < 50; i++) {
-            var refused = broker.publish(new OutgoingMessage("", "bystander.queue", huge, new byte[] {1}));
+            var refused = broker.publish(new OutgoingMessage("", "bystander.queue", huge, new byte[] {1}), null, true);
             assertThat(publish("bystander.queue")).isEqualTo(new PublishOutcome.Confirmed());
             assertThat(refused.toCompletableFuture().join()).isInstanceOf(PublishOutcome.Refused.class);
         }
@@ -283,7 +288,7 @@ class RabbitBrokerTest {
             delivery.ack();
         });
 
-        var outcome = broker.publish(new OutgoingMessage("", "huge.queue", MessageProperties.none(), body));
+        var outcome = broker.publish(new OutgoingMessage("", "huge.queue", MessageProperties.none(), body), null, true);
 
         assertThat(outcome.toCompletableFuture().join()).isInstanceOf(PublishOutcome.Confirmed.class);
         await().until(() -> sizes.equals(List.of(body.length)));
@@ -380,9 +385,9 @@ class RabbitBrokerTest {
         declared(Topology.empty().queue("bystander.queue"));
 
         for (int i = 0; i < 20; i++) {
-            var bystander =
-                    broker.publish(new OutgoingMessage("", "bystander.queue", MessageProperties.none(), new byte[1]));
-            var refused = broker.publish(new OutgoingMessage("", "bystander.queue", odd, new byte[1]));
+            var bystander = broker.publish(
+                    new OutgoingMessage("", "bystander.queue", MessageProperties.none(), new byte[1]), null, true);
+            var refused = broker.publish(new OutgoingMessage("", "bystander.queue", odd, new byte[1]), null, true);
 
             assertThat(bystander.toCompletableFuture().join()).isEqualTo(new PublishOutcome.Confirmed());
             assertThat(refused.toCompletableFuture().join()).isInstanceOf(PublishOutcome.Refused.class);
@@ -422,6 +427,6 @@ class RabbitBrokerTest {
 
     private static PublishOutcome publish(Broker broker, String queue) {
         var message = new OutgoingMessage("", queue, MessageProperties.none(), "hello".getBytes(UTF_8));
-        return broker.publish(message).toCompletableFuture().join();
+        return broker.publish(message, null, true).toCompletableFuture().join();
     }
 }

@@ -386,6 +386,6 @@ class RefusalsTest {
     private static PublishOutcome publish(Broker broker, String exchange, String key) {
         var properties = MessageProperties.none().messageId(UUID.randomUUID().toString());
         var message = new OutgoingMessage(exchange, key, properties, "hello".getBytes(UTF_8));
-        return broker.publish(message).toCompletableFuture().join();
+        return broker.publish(message, null, true).toCompletableFuture().join();
     }
 }

@@ -95,7 +95,8 @@ class RefusedByTheBrokerTest {
         broker.declare(TOPOLOGY).toCompletableFuture().get();
         mayWrite(".*"); // no configure permission, so declarations would fail
 
-        assertThat(reason(broker.publish(message("open.events", LIMIT + 1)))).contains("406");
+        assertThat(reason(broker.publish(message("open.events", LIMIT + 1), null, true)))
+                .contains("406");
 
         assertThat(broker.conditions()).isEmpty();
     }
@@ -115,10 +116,10 @@ class RefusedByTheBrokerTest {
     @Test
     void only_messages_above_the_limit_are_refused() throws Exception {
         for (int round = 0; round < 3; round++) {
-            var small = broker.publish(message("open.events", 10));
-            var large = broker.publish(message("open.events", LIMIT + 1));
-            var largest = broker.publish(message("open.events", 2 * LIMIT));
-            var fits = broker.publish(message("open.events", LIMIT - 1));
+            var small = broker.publish(message("open.events", 10), null, true);
+            var large = broker.publish(message("open.events", LIMIT + 1), null, true);
+            var largest = broker.publish(message("open.events", 2 * LIMIT), null, true);
+            var fits = broker.publish(message("open.events", LIMIT - 1), null, true);
 
             assertThat(outcome(small)).isEqualTo(new PublishOutcome.Confirmed());
             assertThat(reason(large)).contains("406", "message size");
@@ -151,7 +152,7 @@ class RefusedByTheBrokerTest {
 
     private List<CompletionStage<PublishOutcome>> publish(String... exchanges) {
         var verdicts = new ArrayList<CompletionStage<PublishOutcome>>();
-        for (var exchange : exchanges) verdicts.add(broker.publish(message(exchange, 10)));
+        for (var exchange : exchanges) verdicts.add(broker.publish(message(exchange, 10), null, true));
         return verdicts;
     }
 

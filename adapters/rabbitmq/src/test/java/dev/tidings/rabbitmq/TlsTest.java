@@ -102,7 +102,7 @@ class TlsTest {
             proxy.freeze();
             var large = new OutgoingMessage("", "any", MessageProperties.none(), new byte[4 * 1024 * 1024]);
             var verdicts = IntStream.range(0, 16)
-                    .mapToObj(i -> broker.publish(large).toCompletableFuture())
+                    .mapToObj(i -> broker.publish(large, null, true).toCompletableFuture())
                     .toList();
 
             await().until(() -> verdicts.stream().allMatch(CompletableFuture::isDone));

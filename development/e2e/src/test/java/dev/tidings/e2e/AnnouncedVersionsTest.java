@@ -27,7 +27,7 @@ class AnnouncedVersionsTest {
 
     private static final String SOURCE = "urn:town";
 
-    private final Announcements announcements = InMemoryStore.create().announcements();
+    private final Announcements announcements = InMemoryStore.create().parts().announcements();
 
     @EventType("bell.rung")
     record BellRung(String tower, int strokes) {}

@@ -68,7 +68,7 @@ public final class Applications implements AfterEachCallback {
         try (var client = broker.connect()) {
             client.start();
             client.declare(Topology.empty());
-            client.publish(new OutgoingMessage("", QUEUE, properties, body));
+            client.publish(new OutgoingMessage("", QUEUE, properties, body), null, true);
         }
     }
 

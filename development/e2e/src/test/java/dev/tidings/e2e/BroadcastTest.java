@@ -144,14 +144,16 @@ class BroadcastTest {
         await().until(() -> gaps.get() == 2);
         try (var client = applications.broker().connect()) {
             client.start();
-            client.publish(new OutgoingMessage(
-                    "price.events", "price.changed", MessageProperties.none(), "{".getBytes(UTF_8)));
+            client.publish(
+                    new OutgoingMessage("price.events", "price.changed", MessageProperties.none(), "{".getBytes(UTF_8)),
+                    null,
+                    true);
         }
         await().until(() -> gaps.get() == 3);
 
         tidings.publisher().publish(new PriceChanged("tea"));
         assertThat(take(changed)).isEqualTo("tea");
-        assertThat(store.backlogs()).allMatch(backlog -> backlog.count() == 0);
+        assertThat(store.parts().backlogs()).allMatch(backlog -> backlog.count() == 0);
         assertThat(applications.broker().queues()).hasSize(1);
     }
 
@@ -186,12 +188,12 @@ class BroadcastTest {
 
     @Test
     void a_paused_broadcast_has_no_queue_and_resumes_with_a_gap() {
-        store.pauses().pause(QUEUE, "the cache is rebuilt");
+        store.parts().pauses().pause(QUEUE, "the cache is rebuilt");
         var tidings = applications.start(application -> application.store(store).subscribe(noting()));
         tidings.publisher().publish(new PriceChanged("missed"));
         assertThat(applications.broker().queues()).isEmpty();
 
-        store.pauses().resume(QUEUE);
+        store.parts().pauses().resume(QUEUE);
 
         await().until(() -> gaps.get() == 1);
         tidings.publisher().publish(new PriceChanged("tea"));

@@ -3,21 +3,18 @@ package dev.tidings.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.internal.monitoring.ObservedBroker;
+import dev.tidings.spi.Broker;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.monitoring.TidingsListener;
 import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.lang.reflect.Method;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a broker declares reaches Tidings through each wrapper. */
 class BrokerPortTest {
@@ -25,30 +22,21 @@ class BrokerPortTest {
     @RegisterExtension
     final Applications applications = new Applications();
 
-    /** Subclasses of {@link ForwardingBroker} rely on {@code takesMessages} following their own status. */
-    @ParameterizedTest
-    @ValueSource(classes = {ObservedBroker.class, ForwardingBroker.class})
-    void a_wrapper_leaves_no_method_to_its_default(Class<?> wrapper) {
-        assertThat(wrapper.getMethods())
-                .filteredOn(Method::isDefault)
-                .extracting(Method::getName)
-                .isSubsetOf("takesMessages");
+    @Test
+    void a_wrapper_that_forgets_a_method_does_not_compile() {
+        assertThat(Broker.class.getMethods()).noneMatch(Method::isDefault);
     }
 
     @Test
-    void a_broker_that_asks_for_keys_gets_the_subject_from_the_relay_and_the_publisher() {
+    void a_broker_gets_the_subject_from_the_relay_and_the_publisher() {
         var keys = new CopyOnWriteArrayList<String>();
         var keyed = new ForwardingBroker(applications.broker().connect()) {
-            @Override
-            public Set<Capability> capabilities() {
-                return Set.of(Capability.KEYS);
-            }
 
             @Override
             public CompletionStage<PublishOutcome> publish(
                     OutgoingMessage message, @Nullable String key, boolean mustRoute) {
                 keys.add(key + " " + mustRoute);
-                return publish(message);
+                return super.publish(message, key, mustRoute);
             }
         };
         var tidings = applications.start(each -> each.broker(keyed)

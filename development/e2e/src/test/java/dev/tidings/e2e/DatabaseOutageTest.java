@@ -102,7 +102,7 @@ class DatabaseOutageTest {
         await().untilAsserted(() -> assertThat(database.mails()).containsExactly("mail to u1"));
         assertThat(tries).hasValueGreaterThan(1);
         await().until(() -> sent.size() == 1);
-        await().until(() -> store.outboxView().status().pending() == 0);
+        await().until(() -> store.parts().outboxView().status().pending() == 0);
         assertThat(sent).containsExactly("u1");
         assertThat(applications.broker().waiting(QUEUE + ".dlq")).isZero();
     }

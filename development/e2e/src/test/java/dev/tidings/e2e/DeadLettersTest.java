@@ -63,7 +63,7 @@ class DeadLettersTest {
         var other = applications.broker().connect();
         other.start();
 
-        other.publish(new OutgoingMessage("", QUEUE, marked, new byte[0]));
+        other.publish(new OutgoingMessage("", QUEUE, marked, new byte[0]), null, true);
 
         assertThat(take(applications.deadLetters()).message().properties().headers())
                 .containsKey("tenant")

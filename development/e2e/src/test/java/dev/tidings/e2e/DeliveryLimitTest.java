@@ -88,19 +88,19 @@ class DeliveryLimitTest {
 
     @Test
     void a_paused_queue_loses_nothing_over_restarts() {
-        store.pauses().pause(queue, "the mail server moves");
+        store.parts().pauses().pause(queue, "the mail server moves");
         new Instance(noting()).publish(10).close();
 
         for (int i = 0; i < RESTARTS; i++) new Instance(noting()).close();
 
-        store.pauses().resume(queue);
+        store.parts().pauses().resume(queue);
         new Instance(noting());
         await().untilAsserted(() -> assertThat(handled).containsExactlyInAnyOrderElementsOf(upTo(10)));
     }
 
     @Test
     void a_paused_queue_loses_nothing_over_consumer_timeouts() throws Exception {
-        store.pauses().pause(queue, "the mail server moves");
+        store.parts().pauses().pause(queue, "the mail server moves");
         new Instance(noting()).publish(10).close();
 
         consumersMayTake(300, 100);
@@ -112,18 +112,18 @@ class DeliveryLimitTest {
             consumersMayTake(1_800_000, 60_000);
         }
 
-        store.pauses().resume(queue);
+        store.parts().pauses().resume(queue);
         new Instance(noting());
         await().untilAsserted(() -> assertThat(handled).containsExactlyInAnyOrderElementsOf(upTo(10)));
     }
 
     @Test
     void a_paused_ordered_queue_keeps_its_order_over_hand_overs() {
-        store.pauses().pause(queue, "the mail server moves");
+        store.parts().pauses().pause(queue, "the mail server moves");
         new Instance(noting().ordered().concurrency(32)).publish(12).close();
         new Instance(noting().ordered().concurrency(2)).close();
 
-        store.pauses().resume(queue);
+        store.parts().pauses().resume(queue);
         new Instance(noting().ordered());
 
         await().until(() -> handled.size() == 12);

@@ -243,7 +243,7 @@ class EventClassTest {
         try (var old = applications.broker().connect()) {
             old.start();
             var typed = MessageProperties.none().headers(Map.of("__TypeId__", OrderPlaced.class.getName()));
-            old.publish(new OutgoingMessage("orders", "placed", typed, "{\"id\":\"8\"}".getBytes(UTF_8)));
+            old.publish(new OutgoingMessage("orders", "placed", typed, "{\"id\":\"8\"}".getBytes(UTF_8)), null, true);
         }
 
         await().untilAsserted(() -> assertThat(begun).containsExactlyInAnyOrder("7", "8"));

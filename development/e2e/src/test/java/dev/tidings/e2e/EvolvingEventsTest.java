@@ -182,7 +182,7 @@ class EvolvingEventsTest {
                     .subscribe(Subscription.of("mails.queue").on(First.CustomerJoined.class, (message, tx) -> {}));
         });
 
-        await().untilAsserted(() -> assertThat(store.announcements().list())
+        await().untilAsserted(() -> assertThat(store.parts().announcements().list())
                 .singleElement()
                 .satisfies(announced -> {
                     assertThat(announced.queue()).isEqualTo("mails.queue");

@@ -25,7 +25,9 @@ class HistoryTest {
     private final InMemoryStore store = InMemoryStore.create();
 
     private List<Event> events(String id) {
-        return store.history().find(List.of(id), 100).stream().map(Entry::event).toList();
+        return store.parts().history().find(List.of(id), 100).stream()
+                .map(Entry::event)
+                .toList();
     }
 
     @Test
@@ -77,7 +79,7 @@ class HistoryTest {
         var cause = tidings.callInTransaction(tx -> tx.publish(new UserCreated("ada", "ada@example.org")))
                 .id();
 
-        await().until(() -> store.history().find(List.of(cause), 100).stream()
+        await().until(() -> store.parts().history().find(List.of(cause), 100).stream()
                 .anyMatch(entry -> entry.event() == Event.UNROUTABLE && cause.equals(entry.causationId())));
     }
 }

@@ -66,7 +66,7 @@ class OneSuspectAtATimeTest {
     }
 
     private List<Integer> attempts() throws SQLException {
-        return store.retries().list(ALL, 0, 10).stream()
+        return store.parts().retries().list(ALL, 0, 10).stream()
                 .map(WaitingMessage::attempts)
                 .sorted()
                 .toList();
@@ -101,7 +101,7 @@ class OneSuspectAtATimeTest {
             delivery.ack();
         });
         var suspect = UnhandledMessage.of(incoming.take(), message, false);
-        assertThat(store.unhandled().messages().begin(suspect, Duration.ofMillis(1)))
+        assertThat(store.parts().unhandled().messages().begin(suspect, Duration.ofMillis(1)))
                 .isNotNull();
     }
 }

@@ -470,7 +470,10 @@ class ParentClassTest {
 
         try (var old = applications.broker().connect()) {
             old.start();
-            old.publish(new OutgoingMessage("order.events", "order", MessageProperties.none(), "{}".getBytes(UTF_8)));
+            old.publish(
+                    new OutgoingMessage("order.events", "order", MessageProperties.none(), "{}".getBytes(UTF_8)),
+                    null,
+                    true);
         }
 
         assertSeen("parent OrderEvent");

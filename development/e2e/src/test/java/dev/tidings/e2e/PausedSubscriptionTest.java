@@ -44,13 +44,13 @@ class PausedSubscriptionTest {
     @Test
     void paused_messages_wait_in_order_until_resumed() {
         var received = new LinkedBlockingQueue<Message<UserCreated>>();
-        store.pauses().pause(QUEUE, "the mail server moves");
+        store.parts().pauses().pause(QUEUE, "the mail server moves");
         var tidings = start(received);
 
         for (int i = 0; i < 3; i++) tidings.publisher().publish(new UserCreated("ada", "mail-" + i));
         await().until(() -> applications.broker().waiting(QUEUE) == 3);
         assertThat(received).isEmpty();
-        store.pauses().resume(QUEUE);
+        store.parts().pauses().resume(QUEUE);
 
         for (int i = 0; i < 3; i++) assertThat(take(received).data().email()).isEqualTo("mail-" + i);
     }
@@ -106,7 +106,7 @@ class PausedSubscriptionTest {
         tidings.publisher().publish(new UserCreated("before", "ada@example.org"));
         take(received);
 
-        store.pauses().pause(QUEUE, "the mail server moves");
+        store.parts().pauses().pause(QUEUE, "the mail server moves");
 
         await().until(() -> {
             tidings.publisher().publish(new UserCreated("meanwhile", "ada@example.org"));

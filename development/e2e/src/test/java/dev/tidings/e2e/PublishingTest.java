@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -66,10 +67,11 @@ class PublishingTest {
             private int published;
 
             @Override
-            public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+            public CompletionStage<PublishOutcome> publish(
+                    OutgoingMessage message, @Nullable String key, boolean mustRoute) {
                 return ++published == 2
                         ? CompletableFuture.completedStage(new PublishOutcome.NotSent("the connection was lost"))
-                        : super.publish(message);
+                        : super.publish(message, key, mustRoute);
             }
         };
         var tidings =

@@ -52,6 +52,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -187,7 +188,7 @@ class RequestTest {
         assertThat(command.correlation()).isEqualTo(new Correlation("order-7", command.id(), trace, null));
         assertThat(reply.correlation()).isEqualTo(new Correlation("order-7", reply.id(), trace, null));
         assertThat(reply.causationId()).isEqualTo(command.id());
-        await().untilAsserted(() -> assertThat(store.history().find(List.of("order-7"), 10))
+        await().untilAsserted(() -> assertThat(store.parts().history().find(List.of("order-7"), 10))
                 .extracting(MessageHistory.Entry::messageId)
                 .contains(command.id(), reply.id()));
     }
@@ -264,9 +265,10 @@ class RequestTest {
         applications.start(application -> application
                 .broker(new ForwardingBroker(applications.broker().connect()) {
                     @Override
-                    public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
-                        var unused = super.publish(message);
-                        return super.publish(message);
+                    public CompletionStage<PublishOutcome> publish(
+                            OutgoingMessage message, @Nullable String key, boolean mustRoute) {
+                        var unused = super.publish(message, key, mustRoute);
+                        return super.publish(message, key, mustRoute);
                     }
                 })
                 .store(store)
@@ -346,7 +348,7 @@ class RequestTest {
         assertThatExceptionOfType(NoReplyException.class)
                 .isThrownBy(() -> requester.request(new AskQuote("gold"), Duration.ofMillis(20)));
 
-        await().until(() -> store.backlogs().stream()
+        await().until(() -> store.parts().backlogs().stream()
                 .anyMatch(backlog -> backlog.name().equals(Pricing.QUEUE) && backlog.count() == 1));
         assertThat(replies).isEmpty();
     }
@@ -365,8 +367,8 @@ class RequestTest {
                 .withMessageContaining("Tidings was closed");
         slowMayEnd.countDown();
         assertThat(take(sentReplies)).isInstanceOf(PublishOutcome.Unroutable.class);
-        await().until(() -> store.outboxView().waiting(1) == 0);
-        assertThat(store.outboxView().status().held()).isEmpty();
+        await().until(() -> store.parts().outboxView().waiting(1) == 0);
+        assertThat(store.parts().outboxView().status().held()).isEmpty();
         assertThatExceptionOfType(NotPublishedException.class)
                 .isThrownBy(() -> caller.requester().request(TEA, PATIENT));
     }

@@ -1,7 +1,6 @@
 package dev.tidings.simulation;
 
 import dev.tidings.RelaySettings;
-import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -12,22 +11,15 @@ import java.util.random.RandomGenerator;
  *
  * @param rows of a relay's batch. With few, a relay is soon behind and asks others to share
  * @param longestRestMillis between two transactions, so that rows join a batch whose confirms are under way; 0 for none
- * @param hasEarlierRelease whether the second publisher always shares the lanes and knows no reservations, as previews 1 to 3 do
  * @param takesLists whether the handlers of batches take lists
  */
-record BatchPlan(int rows, int longestRestMillis, boolean hasEarlierRelease, boolean takesLists) {
+record BatchPlan(int rows, int longestRestMillis, boolean takesLists) {
 
     static BatchPlan drawn(RandomGenerator random) {
         return new BatchPlan(
                 random.nextInt(4) > 0 ? RelaySettings.DEFAULT.batch() : random.nextInt(1, 10),
                 random.nextBoolean() ? 0 : 60,
-                random.nextInt(3) == 0,
                 random.nextBoolean());
-    }
-
-    /** Returns the store as a publisher uses it. */
-    Store storeOf(int publisher, Store store) {
-        return hasEarlierRelease && publisher == 1 ? AlwaysSharing.in(Reservations.off(store)) : store;
     }
 
     void rest(SimulatedProcess process) {

@@ -15,7 +15,6 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
 import dev.tidings.internal.store.Lane;
 import dev.tidings.internal.store.PendingMessage;
-import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.internal.simulation.ReferenceFormat;
 import dev.tidings.testkit.internal.simulation.Service;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
@@ -242,28 +241,32 @@ final class DeliverySchedule {
     }
 
     private long waiting() {
-        var retries = storeB.primary().retries().status(UnhandledFilter.ALL);
-        return storeA.primary().outboxView().status().pending()
-                + storeB.primary().outboxView().status().pending()
+        var retries = storeB.primary().parts().retries().status(UnhandledFilter.ALL);
+        return storeA.primary().parts().outboxView().status().pending()
+                + storeB.primary().parts().outboxView().status().pending()
                 + retries.waiting()
                 + retries.underWay()
                 + retries.behind();
     }
 
     private String left() throws SQLException {
-        return storeA.primary().outboxView().status() + ", "
-                + storeB.primary().outboxView().status() + ", "
-                + storeB.primary().retries().status(UnhandledFilter.ALL) + ", dead: "
-                + storeB.primary().deadLetters().groups(UnhandledFilter.ALL) + ", on the broker: "
+        return storeA.primary().parts().outboxView().status() + ", "
+                + storeB.primary().parts().outboxView().status() + ", "
+                + storeB.primary().parts().retries().status(UnhandledFilter.ALL) + ", dead: "
+                + storeB.primary().parts().deadLetters().groups(UnhandledFilter.ALL) + ", on the broker: "
                 + plan.queues().stream().map(broker::waiting).toList();
     }
 
     private boolean hasDeadLetters() {
-        return !storeB.primary().deadLetters().list(UnhandledFilter.ALL, 0, 1).isEmpty();
+        return !storeB.primary()
+                .parts()
+                .deadLetters()
+                .list(UnhandledFilter.ALL, 0, 1)
+                .isEmpty();
     }
 
     private void replay() throws SQLException {
-        for (var dead : storeB.primary().deadLetters().list(UnhandledFilter.ALL, 0, MOST_TRIES)) {
+        for (var dead : storeB.primary().parts().deadLetters().list(UnhandledFilter.ALL, 0, MOST_TRIES)) {
             if (plan.failsOnlyForWantOfOthers() && letsHandlersEnd())
                 ledger.violated(
                         dead.message().queue() + " gave up " + dead.message().id() + " because of an outage");
@@ -272,7 +275,7 @@ final class DeliverySchedule {
                         dead.message().queue() + " took " + dead.message().id() + " for a killer, but no process died");
         }
         try {
-            storeB.primary().deadLetters().replay(UnhandledFilter.ALL, ReplayPace.DEFAULT);
+            storeB.primary().parts().deadLetters().replay(UnhandledFilter.ALL, ReplayPace.DEFAULT);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -296,9 +299,9 @@ final class DeliverySchedule {
 
     private static Set<Received> stored(InMemoryStore server) {
         return Stream.concat(
-                        server.retries().list(UnhandledFilter.ALL, 0, MOST_TRIES).stream()
+                        server.parts().retries().list(UnhandledFilter.ALL, 0, MOST_TRIES).stream()
                                 .map(WaitingMessage::message),
-                        server.deadLetters().list(UnhandledFilter.ALL, 0, MOST_TRIES).stream()
+                        server.parts().deadLetters().list(UnhandledFilter.ALL, 0, MOST_TRIES).stream()
                                 .map(DeadLetter::message))
                 .map(message -> new Received(message.queue(), requireNonNull(message.id())))
                 .collect(toCollection(HashSet::new));
@@ -312,11 +315,6 @@ final class DeliverySchedule {
             public void configure(Tidings.Builder builder, SimulatedProcess process) {
                 running = process;
                 builder.types(Happened.class).relay(RELAY.batch(batches.rows()));
-            }
-
-            @Override
-            public Store adapt(Store store) {
-                return sends.isFaultless() ? store : batches.storeOf(which, store);
             }
 
             @Override

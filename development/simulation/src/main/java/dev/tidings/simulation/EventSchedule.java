@@ -165,7 +165,7 @@ final class EventSchedule {
     }
 
     private boolean isApplied() {
-        var all = store.primary().projections().list();
+        var all = store.primary().parts().projections().list();
         return all.size() == plan.projections()
                 && all.stream()
                         .allMatch(each -> each.position() >= each.newest()
@@ -173,21 +173,21 @@ final class EventSchedule {
     }
 
     private boolean hasLeft() {
-        return store.primary().outboxView().status().pending() == 0;
+        return store.primary().parts().outboxView().status().pending() == 0;
     }
 
     private String left() {
-        return store.primary().projections().list() + ", "
-                + store.primary().outboxView().status();
+        return store.primary().parts().projections().list() + ", "
+                + store.primary().parts().outboxView().status();
     }
 
     private boolean hasParked() {
-        return store.primary().projections().list().stream()
+        return store.primary().parts().projections().list().stream()
                 .anyMatch(each -> each.parked().stream().anyMatch(parked -> !parked.isRetryRequested()));
     }
 
     private void retryParked() {
-        for (var each : store.primary().projections().list())
+        for (var each : store.primary().parts().projections().list())
             for (var parked : each.parked()) {
                 faults.parked(each.name(), parked.stream(), parked.why());
                 store.store().projections().retry(each.name(), parked.stream());
@@ -199,7 +199,7 @@ final class EventSchedule {
     }
 
     private List<EventRecord> events(int stream) {
-        return store.primary().events().read(EventRequest.streamId("" + stream), 0, MOST_EVENTS);
+        return store.primary().parts().events().read(EventRequest.streamId("" + stream), 0, MOST_EVENTS);
     }
 
     private Entry entry(EventRecord event) {
@@ -233,7 +233,7 @@ final class EventSchedule {
     }
 
     private List<Long> versions(EventRequest request, InMemoryStore server) {
-        return server.events().read(request.streamId(), 0, MOST_EVENTS).stream()
+        return server.parts().events().read(request.streamId(), 0, MOST_EVENTS).stream()
                 .filter(event -> entry(event).request().equals(request.id()))
                 .map(EventRecord::version)
                 .toList();

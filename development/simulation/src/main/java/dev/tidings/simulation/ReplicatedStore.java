@@ -1,11 +1,11 @@
 package dev.tidings.simulation;
 
-import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.contract.store.StoreFixture;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.testkit.internal.simulation.PortCalls.Call;
 import dev.tidings.testkit.internal.simulation.PortCalls.Mishaps;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.Simulation;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.util.function.BiConsumer;
@@ -38,14 +38,14 @@ final class ReplicatedStore implements StoreFixture {
             Wiring wiring,
             BiConsumer<InMemoryStore, InMemoryStore> promoted) {
         this.servers = new Servers(simulation, failovers);
-        this.connected = failovers == 0 ? servers.primary() : new ServerPorts(servers, wiring);
+        this.connected = failovers == 0 ? StoreFixture.of(servers.primary()) : new ServerPorts(servers, wiring);
         this.random = random;
         this.promoted = promoted;
         this.callsLeft = random.nextInt(MOST_CALLS_IN_STEP);
     }
 
     @Override
-    public Store store() {
+    public StoreParts store() {
         return connected.store();
     }
 

@@ -2,38 +2,53 @@ package dev.tidings.simulation;
 
 import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxParts;
-import dev.tidings.internal.store.ReservingOutbox;
-import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
-import dev.tidings.testkit.internal.simulation.Reservable;
+import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.Reservation;
+import dev.tidings.internal.store.StoreParts;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
 
-/** Turns the reservations of a store in memory on or off. */
+/** Replaces the outbox of a store in memory. */
 public final class Reservations {
 
     private Reservations() {}
 
-    public static Store on(Store store) {
-        return with(store, of(store));
+    /** Returns a store that refuses each reservation, as PostgreSQL may. Only relays send then. */
+    public static StoreParts refused(StoreParts store) {
+        return with(store, new Refusing(store.outbox().outbox()));
     }
 
-    /** Returns the store as previews 1 to 4 use it: their relays send reserved rows too. */
-    @SuppressWarnings("UnnecessaryMethodReference") // it hides the other methods
-    static Store off(Store store) {
-        return with(store, store.outbox().outbox()::add);
+    private record Refusing(Outbox outbox) implements Outbox {
+
+        @Override
+        public void add(Connection transaction, List<PendingMessage> messages) throws SQLException {
+            outbox.add(transaction, messages);
+        }
+
+        @Override
+        public void reserve(Connection transaction, List<Reservation> messages) throws SQLException {
+            outbox.add(transaction, messages.stream().map(Reservation::message).toList());
+        }
+
+        @Override
+        public Map<OutboxRecord.Key, Found> find(List<OutboxRecord.Key> rows) throws SQLException {
+            return outbox.find(rows);
+        }
+
+        @Override
+        public void settle(List<Reservation> confirmed, List<Reservation> released, List<Reservation> extended)
+                throws SQLException {
+            outbox.settle(confirmed, released, extended);
+        }
     }
 
-    public static ReservingOutbox of(Store store) {
-        var outbox = store.outbox().outbox();
-        return outbox instanceof Reservable plain ? plain.withReservations() : (ReservingOutbox) outbox;
-    }
-
-    public static Store with(Store store, Outbox outbox) {
+    public static StoreParts with(StoreParts store, Outbox outbox) {
         var parts = store.outbox();
-        return new ForwardingStore(store) {
-            @Override
-            public OutboxParts outbox() {
-                return new OutboxParts(outbox, parts.schedule(), parts.lanes(), parts.records(), parts.signal());
-            }
-        };
+        return ForwardingStore.withOutbox(
+                store, new OutboxParts(outbox, parts.schedule(), parts.lanes(), parts.records(), parts.signal()));
     }
 }

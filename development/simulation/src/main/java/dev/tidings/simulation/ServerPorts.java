@@ -1,11 +1,13 @@
 package dev.tidings.simulation;
 
 import dev.tidings.eventstore.Projections;
+import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.Lane;
 import dev.tidings.internal.store.Lanes;
+import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.internal.store.OutboxView;
@@ -14,19 +16,17 @@ import dev.tidings.internal.store.ProjectionLog.Lease;
 import dev.tidings.internal.store.ProjectionLog.Owner;
 import dev.tidings.internal.store.ProjectionLog.Shard;
 import dev.tidings.internal.store.Recurrences;
-import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.internal.store.Returns;
 import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.internal.store.Schedule;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.store.Unhandled;
 import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
-import dev.tidings.testkit.contract.store.StoreFixture;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import dev.tidings.testkit.internal.simulation.Wiring;
-import dev.tidings.testkit.memory.InMemoryStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
@@ -68,21 +68,21 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
         this.servers = servers;
         this.wiring = wiring;
         this.outbox = new OutboxParts(
-                port(ReservingOutbox.class, Reservations::of),
+                port(Outbox.class, server -> server.outbox().outbox()),
                 port(Schedule.class, server -> server.outbox().schedule()),
                 port(Lanes.class, server -> server.outbox().lanes()),
                 port(OutboxRecords.class, server -> server.outbox().records()),
-                servers.primary().outbox().signal());
+                servers.primary().parts().outbox().signal());
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    private <T> T port(Class<T> type, Function<InMemoryStore, T> of) {
+    private <T> T port(Class<T> type, Function<StoreParts, T> of) {
         return proxy(type, (proxy, method, arguments) -> {
             var call = type.getSimpleName() + "." + method.getName();
-            Real real = () -> servers.call(of, method, arguments);
+            Real real = () -> servers.call(server -> of.apply(server.parts()), method, arguments);
             try {
                 return arguments != null && wiring.checksServer(call) ? checked(call, arguments, real) : real.call();
             } catch (SQLException e) {
@@ -117,7 +117,7 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
 
     /** PostgreSQL finds no row of a projection that it has not heard of, and reports no error. */
     private @Nullable Object askFor(Reader reader, Real real) throws Throwable {
-        boolean isRegistered = servers.primary().projections().list().stream()
+        boolean isRegistered = servers.primary().parts().projections().list().stream()
                 .anyMatch(each -> each.name().equals(reader.shard().projection()));
         var answer = isRegistered ? real.call() : null;
         arrive(reader);
@@ -136,7 +136,7 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
     }
 
     @Override
-    public Store store() {
+    public StoreParts store() {
         return this;
     }
 
@@ -155,12 +155,12 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
 
     @Override
     public OutboxView outboxView() {
-        return port(OutboxView.class, InMemoryStore::outboxView);
+        return port(OutboxView.class, StoreParts::outboxView);
     }
 
     @Override
     public Inbox inbox() {
-        return port(Inbox.class, InMemoryStore::inbox);
+        return port(Inbox.class, StoreParts::inbox);
     }
 
     @Override
@@ -172,36 +172,41 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
 
     @Override
     public SagaStore sagaStore() {
-        return port(SagaStore.class, InMemoryStore::sagaStore);
+        return port(SagaStore.class, StoreParts::sagaStore);
     }
 
     @Override
     public SagaWaits sagaWaits() {
-        return port(SagaWaits.class, InMemoryStore::sagaWaits);
+        return port(SagaWaits.class, StoreParts::sagaWaits);
     }
 
     @Override
     public EventLog events() {
-        return port(EventLog.class, InMemoryStore::events);
+        return port(EventLog.class, StoreParts::events);
     }
 
     @Override
     public ProjectionLog projectionLog() {
-        return port(ProjectionLog.class, InMemoryStore::projectionLog);
+        return port(ProjectionLog.class, StoreParts::projectionLog);
     }
 
     @Override
     public Projections projections() {
-        return port(Projections.class, InMemoryStore::projections);
+        return port(Projections.class, StoreParts::projections);
     }
 
     @Override
     public Recurrences recurrences() {
-        return port(Recurrences.class, InMemoryStore::recurrences);
+        return port(Recurrences.class, StoreParts::recurrences);
+    }
+
+    @Override
+    public ChangeRecords changes() {
+        return port(ChangeRecords.class, StoreParts::changes);
     }
 
     @Override
     public DueWork dueWork() {
-        return port(DueWork.class, InMemoryStore::dueWork);
+        return port(DueWork.class, StoreParts::dueWork);
     }
 }

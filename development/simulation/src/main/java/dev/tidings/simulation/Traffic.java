@@ -3,15 +3,15 @@ package dev.tidings.simulation;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.Reservation;
-import dev.tidings.internal.store.ReservingOutbox;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.spi.OutgoingMessage;
-import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.contract.store.StoreFixture;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.SimulatedStore;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ final class Traffic {
         }
     }
 
-    private record Connected(Store store, DataSource dataSource) implements StoreFixture {}
+    private record Connected(StoreParts store, DataSource dataSource) implements StoreFixture {}
 
     Traffic(SendPlan plan) {
         this.plan = plan;
@@ -57,13 +57,13 @@ final class Traffic {
         var store = database.store();
         return process -> new Connected(
                 plan.reserves()
-                        ? Reservations.with(store, counting(Reservations.of(store), process, isSaturated))
-                        : Reservations.off(store),
+                        ? Reservations.with(store, counting(store.outbox().outbox(), process, isSaturated))
+                        : Reservations.refused(store),
                 database.dataSource());
     }
 
-    private ReservingOutbox counting(ReservingOutbox outbox, SimulatedProcess process, boolean isSaturated) {
-        return new ReservingOutbox() {
+    private Outbox counting(Outbox outbox, SimulatedProcess process, boolean isSaturated) {
+        return new Outbox() {
             @Override
             public void add(Connection transaction, List<PendingMessage> messages) throws SQLException {
                 outbox.add(transaction, messages);

@@ -25,6 +25,7 @@ import dev.tidings.testkit.internal.simulation.SimulatedBroker.Network;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.SimulatedStore;
 import dev.tidings.testkit.internal.simulation.Simulation;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
@@ -113,7 +114,7 @@ final class WaitSchedule {
             services.add(new Service(
                     world,
                     "b" + i,
-                    traffic.to(store),
+                    traffic.to(StoreFixture.of(store)),
                     (builder, process) -> ReviewSaga.configure(builder.relay(RELAY), plan)));
         services.forEach(Service::start);
         // The instances declare their queues, and their timers get out of step with the plan.
@@ -128,7 +129,7 @@ final class WaitSchedule {
                 Network.PERFECT,
                 Wiring.SOUND,
                 messages -> published += messages.size());
-        services.add(new Service(calm, "a", customersStore, new Customers()));
+        services.add(new Service(calm, "a", StoreFixture.of(customersStore), new Customers()));
         services.getLast().start();
         simulation.after(LONGEST_CHAOS, chances::end);
         simulation.after(plan.crash(), () -> {
@@ -151,27 +152,27 @@ final class WaitSchedule {
     private @Nullable String runUntilQuiet() throws InterruptedException {
         for (int replays = 0; ; replays++) {
             simulation.run(this::isQuiet, MOST_STEPS, LONGEST_CALM);
-            var dead = store.deadLetters().list(UnhandledFilter.ALL, 0, MOST_REPLAYS);
+            var dead = store.parts().deadLetters().list(UnhandledFilter.ALL, 0, MOST_REPLAYS);
             if (dead.isEmpty()) break;
             for (var letter : dead)
                 if (!plan.hasMishaps() || letter.failure().exception() != null || replays == MOST_REPLAYS)
                     return letter.message().queue() + " has a dead letter: " + letter.failure();
-            store.deadLetters().replay(UnhandledFilter.ALL, ReplayPace.DEFAULT);
+            store.parts().deadLetters().replay(UnhandledFilter.ALL, ReplayPace.DEFAULT);
         }
         for (var ledger : ledgers.values()) {
-            var violation = ledger.violation(store.sagas());
+            var violation = ledger.violation(store.parts().sagas());
             if (violation != null) return violation;
         }
-        return isQuiet() ? null : "the work does not end: " + store.backlogs();
+        return isQuiet() ? null : "the work does not end: " + store.parts().backlogs();
     }
 
     private boolean isQuiet() {
         if (played < ledgers.size() || !hasCrashed) return false;
-        if (!store.deadLetters().list(UnhandledFilter.ALL, 0, 1).isEmpty()) return true;
+        if (!store.parts().deadLetters().list(UnhandledFilter.ALL, 0, 1).isEmpty()) return true;
         return ledgers.values().stream().allMatch(WaitLedger::hasEnded)
-                && customersStore.outboxView().status().pending() == 0
-                && store.outboxView().status().pending() == 0
-                && store.retries().list(UnhandledFilter.ALL, 0, 1).isEmpty()
+                && customersStore.parts().outboxView().status().pending() == 0
+                && store.parts().outboxView().status().pending() == 0
+                && store.parts().retries().list(UnhandledFilter.ALL, 0, 1).isEmpty()
                 && ReviewSaga.QUEUES.stream().allMatch(queue -> broker.waiting(queue) + broker.unsettled(queue) == 0);
     }
 
@@ -273,8 +274,8 @@ final class WaitSchedule {
         }
 
         private void cancel(Story story) {
-            var saga = store.sagas().find(ReviewSaga.NAME, story.key());
-            if (saga != null && store.sagas().request(saga.id(), SagaRequest.CANCEL, "not wanted"))
+            var saga = store.parts().sagas().find(ReviewSaga.NAME, story.key());
+            if (saga != null && store.parts().sagas().request(saga.id(), SagaRequest.CANCEL, "not wanted"))
                 ledger(story.key()).cancelled();
         }
     }

@@ -50,7 +50,7 @@ class AnotherServerTest {
 
         boolean hasOwner = simulation.run(
                 () -> servers.number() == 1
-                        && servers.primary().projections().list().stream()
+                        && servers.primary().parts().projections().list().stream()
                                 .anyMatch(each -> each.shards().getFirst().owner() != null),
                 100_000,
                 Duration.ofMinutes(1));

@@ -8,6 +8,7 @@ import dev.tidings.internal.outbox.Relay;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.Schedule;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.Simulation;
 import dev.tidings.testkit.memory.InMemoryBroker;
@@ -55,16 +56,17 @@ class DueMessagesTest {
     }
 
     private int movesInTenSeconds(int count, @Nullable Duration untilNext) {
-        var parts = store.outbox();
+        var parts = store.parts().outbox();
         var broker = InMemoryBroker.create().connect();
         var relay = Relay.of(
-                new OutboxParts(
-                        parts.outbox(),
-                        new Saying(new Schedule.Moved(count, untilNext)),
-                        parts.lanes(),
-                        parts.records(),
-                        parts.signal()),
-                InMemoryStore.create().outboxView(),
+                ForwardingStore.withOutbox(
+                        store,
+                        new OutboxParts(
+                                parts.outbox(),
+                                new Saying(new Schedule.Moved(count, untilNext)),
+                                parts.lanes(),
+                                parts.records(),
+                                parts.signal())),
                 broker,
                 "one",
                 RelaySettings.DEFAULT,

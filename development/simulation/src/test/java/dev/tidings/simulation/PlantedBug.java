@@ -222,10 +222,10 @@ enum PlantedBug implements Wiring {
                 private Map<Integer, Long> ever = Map.of();
 
                 @Override
-                public Renewal renew(String owner, Duration lease) throws java.sql.SQLException {
-                    var renewal = sound.renew(owner, lease);
+                public Renewal renew(String owner, Duration lease, boolean isBehind) throws java.sql.SQLException {
+                    var renewal = sound.renew(owner, lease, isBehind);
                     if (renewal.held().size() > ever.size()) ever = renewal.held();
-                    return new Renewal(ever, renewal.owners());
+                    return new Renewal(ever, renewal.owners(), renewal.share());
                 }
 
                 @Override

@@ -1,8 +1,8 @@
 package dev.tidings.simulation;
 
+import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.internal.store.Reservation;
-import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import java.sql.Connection;
 import java.util.Collection;
@@ -16,7 +16,7 @@ enum PlantedSenderBug implements Wiring {
     /** The insert overlooks a reserved predecessor of another instance. */
     THE_PREDECESSOR_IS_NOT_CHECKED("but the events were") {
         @Override
-        public ReservingOutbox reservations(ReservingOutbox sound) {
+        public Outbox outbox(Outbox sound) {
             return changed(sound, "reserve", (method, real) -> {
                 for (var wanted : rows(real, 1)) {
                     var lax = new Reservation(wanted.message(), 0, wanted.ticket());
@@ -52,7 +52,7 @@ enum PlantedSenderBug implements Wiring {
         }
 
         @Override
-        public ReservingOutbox reservations(ReservingOutbox sound) {
+        public Outbox outbox(Outbox sound) {
             return changed(sound, "settle", (method, real) -> {
                 for (var own : rows(real, 0))
                     for (var found : sound.find(List.of(own.key())).values()) {
@@ -68,7 +68,7 @@ enum PlantedSenderBug implements Wiring {
     /** A reported commit counts as proof that the row exists. */
     THE_COMMIT_IS_NOT_PROVEN("never happened") {
         @Override
-        public ReservingOutbox reservations(ReservingOutbox sound) {
+        public Outbox outbox(Outbox sound) {
             return changed(sound, "reserve", (method, real) -> {
                 rows(real, 1).forEach(Reservation::committed);
                 return real.call();
@@ -78,11 +78,10 @@ enum PlantedSenderBug implements Wiring {
 
     THE_RELAY_SEES_NO_RESERVATION("twice") {
         @Override
-        public ReservingOutbox reservations(ReservingOutbox sound) {
+        public Outbox outbox(Outbox sound) {
             return changed(sound, "find", (method, real) -> {
-                var free = new HashMap<Object, ReservingOutbox.Found>();
-                for (var key : real.answer(Map.class).keySet())
-                    free.put(key, new ReservingOutbox.Found(0, ReservingOutbox.State.FREE));
+                var free = new HashMap<Object, Outbox.Found>();
+                for (var key : real.answer(Map.class).keySet()) free.put(key, new Outbox.Found(0, Outbox.State.FREE));
                 return free;
             });
         }
@@ -90,7 +89,7 @@ enum PlantedSenderBug implements Wiring {
 
     RESERVATIONS_ARE_NOT_EXTENDED("twice") {
         @Override
-        public ReservingOutbox reservations(ReservingOutbox sound) {
+        public Outbox outbox(Outbox sound) {
             return changed(sound, "settle", (method, real) -> {
                 real.arguments()[2] = List.of();
                 return real.call();
@@ -100,7 +99,7 @@ enum PlantedSenderBug implements Wiring {
 
     RELEASED_ROWS_ARE_DELETED("never handled") {
         @Override
-        public ReservingOutbox reservations(ReservingOutbox sound) {
+        public Outbox outbox(Outbox sound) {
             return changed(sound, "settle", (method, real) -> {
                 sound.settle(rows(real, 1), List.of(), List.of());
                 return real.call();
@@ -123,9 +122,9 @@ enum PlantedSenderBug implements Wiring {
         return Failovers.NONE;
     }
 
-    private static ReservingOutbox changed(ReservingOutbox sound, String name, PortStub instead) {
+    private static Outbox changed(Outbox sound, String name, PortStub instead) {
         return PortStub.of(
-                ReservingOutbox.class,
+                Outbox.class,
                 sound,
                 (method, real) -> method.equals(name) ? instead.answer(method, real) : real.call());
     }

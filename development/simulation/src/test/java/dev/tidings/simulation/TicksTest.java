@@ -329,7 +329,7 @@ class TicksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Recurrences.replace", "ReservingOutbox.reserve", "Connection.commit"})
+    @ValueSource(strings = {"Recurrences.replace", "Outbox.reserve", "Connection.commit"})
     void a_tick_is_published_once_if_its_instance_dies_after(String step) {
         mishaps = new Mishaps() {
             @Override
@@ -372,8 +372,10 @@ class TicksTest {
         var future = Instant.parse("2030-01-01T00:00:00Z");
         var primary = servers.primary();
         servers.dropStandbys();
-        primary.transactions()
-                .call(transaction -> primary.recurrences()
+        primary.parts()
+                .transactions()
+                .call(transaction -> primary.parts()
+                        .recurrences()
                         .replace(
                                 transaction.get(),
                                 URI.create("urn:simulation:a"),

@@ -38,19 +38,13 @@ public interface Steps<S, T extends Steps<S, T>> {
      * @param key computed when the saga reaches the step. Its text has 1 to 255 characters, and is stored unencrypted
      * @param wait sets the events and the timeout
      */
-    default T waitFor(String name, Function<? super S, ?> key, UnaryOperator<Wait<S>> wait) {
-        throw new UnsupportedOperationException("waitFor");
-    }
+    T waitFor(String name, Function<? super S, ?> key, UnaryOperator<Wait<S>> wait);
 
     /** Continues after a time. The saga holds no thread and no memory meanwhile. */
-    default T sleep(String name, Duration time) {
-        throw new UnsupportedOperationException("sleep");
-    }
+    T sleep(String name, Duration time);
 
     /** Continues at an instant, or at once if it has passed. The saga computes it when it reaches the step. */
-    default T sleepUntil(String name, Function<? super S, Instant> time) {
-        throw new UnsupportedOperationException("sleepUntil");
-    }
+    T sleepUntil(String name, Function<? super S, Instant> time);
 
     /** Runs steps only if a condition holds. The saga checks it once, when it gets here. */
     T when(Predicate<? super S> condition, UnaryOperator<Part<S>> then);

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. It reconnects by itself, and then restores topology and consumers. Every implementation passes
  * {@code BrokerContract} in the testkit.
+ *
+ * <p>This interface is unstable: a release may add or change methods.
  */
 public interface Broker extends AutoCloseable {
 
@@ -31,24 +33,18 @@ public interface Broker extends AutoCloseable {
         SHARED_MESSAGES,
         /** Unsettled deliveries end with the client's connection or session, and come again. */
         REDELIVERY_ON_DISCONNECT,
-        /** The broker places a message by its key, so Tidings {@linkplain #publish(OutgoingMessage, String, boolean) passes it}. */
+        /** The broker places a message by its key. */
         KEYS
     }
 
-    /** Returns what this broker does, always the same. Default: all but {@link Capability#KEYS}. */
-    default Set<Capability> capabilities() {
-        return Set.of(Capability.QUEUE_ORDER, Capability.SHARED_MESSAGES, Capability.REDELIVERY_ON_DISCONNECT);
-    }
+    /** Returns what this broker does, always the same.  */
+    Set<Capability> capabilities();
 
-    /** Returns the {@code messaging.system} of metrics and traces. Default: {@code rabbitmq}. */
-    default String system() {
-        return "rabbitmq";
-    }
+    /** Returns the {@code messaging.system} of metrics and traces.  */
+    String system();
 
     /** Returns how many connections of the application's pool the broker may hold all the time. Handlers leave them free. */
-    default int heldConnections() {
-        return 0;
-    }
+    int heldConnections();
 
     /** Begins to connect and returns at once. Idempotent; does nothing after {@link #close()}. */
     void start();
@@ -72,20 +68,12 @@ public interface Broker extends AutoCloseable {
      * <p>Blocks while too many publishes are in flight, up to the confirm timeout. Without a connection, the verdict is
      * {@link PublishOutcome.NotSent} at once. A refused message does not change the verdict on others.
      *
+     * @param key messages with the same key stay in order; null for none
+     * @param mustRoute whether the message comes again if it is unroutable, so that the broker must not keep it then
      * @return the broker's verdict, in bounded time; never completes exceptionally. It completes on a thread of the
      *     transport, which must not be blocked
      */
-    CompletionStage<PublishOutcome> publish(OutgoingMessage message);
-
-    /**
-     * Publishes as {@link #publish(OutgoingMessage)} does, for a broker with {@link Capability#KEYS}.
-     *
-     * @param key messages with the same key stay in order; null for none
-     * @param mustRoute whether the message comes again if it is unroutable, so that the broker must not keep it then
-     */
-    default CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
-        return publish(message);
-    }
+    CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute);
 
     /**
      * Delivers the messages of one queue, in queue order, at most {@code prefetch} unsettled at a time.
@@ -103,18 +91,14 @@ public interface Broker extends AutoCloseable {
      * queue and its messages when the consumption or the connection ends, also if the process dies. After a lost
      * connection, the client creates another one.
      *
-     * <p>Optional: broadcasts and requests need it. An implementation passes {@code TemporaryQueueContract}.
+     * <p>Broadcasts and requests need it. An implementation passes {@code TemporaryQueueContract}.
      *
      * @param name up to 240 characters, unique in this client. It names the queue in deliveries and {@link #depths}.
      *     The address of each queue begins with {@code <name>.tmp-}
      * @param bindings to {@linkplain #declare declared} exchanges, each with the name as its queue
      * @throws ConfigurationException if this broker has no temporary queues
      */
-    default Consumption consumeTemporary(
-            String name, Set<Topology.Binding> bindings, int prefetch, TemporaryConsumer consumer) {
-        throw new ConfigurationException(getClass().getName() + " has no temporary queues, which " + name
-                + " needs. Implement Broker.consumeTemporary, or use neither broadcasts nor requests.");
-    }
+    Consumption consumeTemporary(String name, Set<Topology.Binding> bindings, int prefetch, TemporaryConsumer consumer);
 
     /**
      * Returns the depths of queues by name, without queues that do not exist or do not answer. Blocks for a round trip
@@ -124,24 +108,21 @@ public interface Broker extends AutoCloseable {
 
     /**
      * Returns for each queue how long its first waiting message has been there, as {@link #depths} does. Leaves out
-     * empty queues. Optional: without it, Tidings estimates the age.
+     * empty queues. If the broker cannot tell, it returns none, and Tidings estimates the age.
      */
-    default Map<String, Duration> ages(Collection<String> queues) {
-        return Map.of();
-    }
+    Map<String, Duration> ages(Collection<String> queues);
 
     /**
      * Returns the troubles of the broker itself, with the codes of the catalogue. It may ask the server, and returns none
      * if that does not answer. Tidings calls it at most every ten seconds.
      */
-    default List<Trouble> troubles() {
-        return List.of();
-    }
+    List<Trouble> troubles();
 
-    /** Returns a further port that the adapters of Tidings have, or null. A broker that wraps another forwards this. */
-    default <T> @Nullable T adapterPort(Class<T> port) {
-        return null;
-    }
+    /**
+     * Returns what Tidings needs beyond publishing and consuming, always the same. A broker that wraps another returns
+     * the other's. A broker of your own returns {@link BrokerAdmin#basic}.
+     */
+    BrokerAdmin admin();
 
     /** Returns the current state, for publishing and consuming together. */
     BrokerStatus status();
@@ -150,14 +131,10 @@ public interface Broker extends AutoCloseable {
      * Returns the faults that the broker reports and a person must correct. Empty if there are none, and after
      * {@link #close()}.
      */
-    default List<BrokerCondition> conditions() {
-        return List.of();
-    }
+    List<BrokerCondition> conditions();
 
     /** Returns whether publishing can succeed now. Consumers may be in another state. */
-    default boolean takesMessages() {
-        return status() instanceof BrokerStatus.Connected;
-    }
+    boolean takesMessages();
 
     /** Stops within ten seconds; unsettled deliveries return to their queues. Idempotent. */
     @Override

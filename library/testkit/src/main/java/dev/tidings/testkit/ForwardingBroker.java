@@ -6,6 +6,7 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
@@ -44,11 +45,6 @@ public abstract class ForwardingBroker implements Broker {
     }
 
     @Override
-    public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
-        return broker.publish(message);
-    }
-
-    @Override
     public Consumption consume(String queue, int prefetch, Consumer<Delivery> receiver) {
         return broker.consume(queue, prefetch, receiver);
     }
@@ -67,6 +63,11 @@ public abstract class ForwardingBroker implements Broker {
     @Override
     public BrokerStatus status() {
         return broker.status();
+    }
+
+    @Override
+    public boolean takesMessages() {
+        return broker.takesMessages();
     }
 
     @Override
@@ -100,8 +101,8 @@ public abstract class ForwardingBroker implements Broker {
     }
 
     @Override
-    public <T> @Nullable T adapterPort(Class<T> port) {
-        return broker.adapterPort(port);
+    public BrokerAdmin admin() {
+        return broker.admin();
     }
 
     @Override

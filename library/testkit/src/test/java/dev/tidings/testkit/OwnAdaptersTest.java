@@ -6,13 +6,11 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.EventType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
-import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.internal.simulation.ReferenceFormat;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
-import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,40 +56,6 @@ class OwnAdaptersTest {
         }
     }
 
-    @Test
-    void a_service_without_sagas_does_not_ask_its_store_for_their_parts() {
-        var withoutSagas = (Store) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Store.class}, (self, method, arguments) -> {
-                    if (method.getName().equals("sagaWaits")) throw new UnsupportedOperationException("no sagas");
-                    return method.invoke(store, arguments);
-                });
-        var subscription = Subscription.of(QUEUE).on(Moved.class, (message, tx) -> calls.incrementAndGet());
-        try (var tidings = service(withoutSagas, subscription).build()) {
-            tidings.start();
-            tidings.publisher().publish(new Moved(1));
-
-            await().until(() -> calls.get() == 1);
-        }
-    }
-
-    @Test
-    void a_move_that_the_store_cannot_record_is_reported() {
-        var admin = Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {QueueAdmin.class}, (self, method, arguments) -> null);
-        var moving = new ForwardingBroker(broker.connect()) {
-            @Override
-            public <T> @Nullable T adapterPort(Class<T> port) {
-                return port.isInstance(admin) ? port.cast(admin) : null;
-            }
-        };
-        var renamed = Subscription.of(QUEUE).formerly("old.queue").on(Moved.class, (message, tx) -> {});
-        try (var tidings = service(store, renamed).broker(moving).build()) {
-            tidings.start();
-
-            assertThat(tidings.troubles().toString()).contains("risky-setup", "formerly has no effect", "old.queue");
-        }
-    }
-
     private Tidings.Builder service(Store own, Subscription subscription) {
         return Tidings.builder()
                 .source("urn:test")
@@ -108,14 +72,14 @@ class OwnAdaptersTest {
         public <R extends @Nullable Object> R call(Work<R> work) throws Exception {
             int before = calls.get();
             try {
-                return store.transactions().call(transaction -> {
+                return store.parts().transactions().call(transaction -> {
                     var result = work.run(transaction);
                     if (calls.get() - before > 1) throw new SQLException("could not serialize", "40001");
                     return result;
                 });
             } catch (SQLException e) {
                 rolledBack.addAndGet(calls.get() - before);
-                return store.transactions().call(work);
+                return store.parts().transactions().call(work);
             }
         }
     }

@@ -13,6 +13,7 @@ import dev.tidings.eventstore.ProjectionStatus;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.spi.store.Store;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import dev.tidings.testkit.internal.simulation.ReferenceFormat;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;

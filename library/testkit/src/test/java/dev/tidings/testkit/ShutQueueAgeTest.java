@@ -31,7 +31,8 @@ class ShutQueueAgeTest {
             assertThat(ages.now()).containsEntry("mails", Duration.ZERO);
 
             isShut = true;
-            var unused = broker.publish(new OutgoingMessage("", "mails", MessageProperties.none(), new byte[0]));
+            var unused =
+                    broker.publish(new OutgoingMessage("", "mails", MessageProperties.none(), new byte[0]), null, true);
             await().until(() -> ages.now().getOrDefault("mails", Duration.ZERO).isPositive());
         }
     }

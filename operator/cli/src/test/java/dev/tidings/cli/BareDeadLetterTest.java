@@ -55,7 +55,7 @@ class BareDeadLetterTest {
             tidings.start();
             other.start();
             var properties = MessageProperties.none().headers(Map.of("kind", "customer.created"));
-            other.publish(new OutgoingMessage("", "mail.customers", properties, body.getBytes(UTF_8)));
+            other.publish(new OutgoingMessage("", "mail.customers", properties, body.getBytes(UTF_8)), null, true);
             var number =
                     await().until(() -> tidings.deadLetters().list(UnhandledFilter.ALL, 0, 1), all -> !all.isEmpty())
                                     .getFirst()

@@ -57,6 +57,7 @@ class CanPublishTest {
     private UnhandledRows town(Parts parts, Announcement... announcements) throws SQLException {
         var rows = UnhandledRows.fresh(parts);
         PostgresStore.of(parts.dataSource(), rows.schema())
+                .parts()
                 .announcements()
                 .replace("urn:town", Arrays.asList(announcements));
         return rows;
@@ -101,7 +102,7 @@ class CanPublishTest {
                         .onPattern("bell.events", "#", (message, tx) -> {}))
                 .build()) {
             tidings.start();
-            await().until(() -> !store.announcements().list().isEmpty());
+            await().until(() -> !store.parts().announcements().list().isEmpty());
         }
 
         assertThat(ask(town).out())
@@ -122,7 +123,7 @@ class CanPublishTest {
                 .subscribe(Subscription.of("clock.queue").on(reads, (message, tx) -> {}))
                 .build();
         tidings.start();
-        await().until(() -> store.announcements().list().stream()
+        await().until(() -> store.parts().announcements().list().stream()
                 .anyMatch(each -> each.version().equals(version)));
         return tidings;
     }

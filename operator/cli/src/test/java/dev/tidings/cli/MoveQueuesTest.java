@@ -24,7 +24,10 @@ class MoveQueuesTest {
                 queues.declare(Topology.empty().queue("moving.queue"))
                         .toCompletableFuture()
                         .join();
-                queues.publish(new OutgoingMessage("", "moving.queue", MessageProperties.none(), new byte[1]))
+                queues.publish(
+                                new OutgoingMessage("", "moving.queue", MessageProperties.none(), new byte[1]),
+                                null,
+                                true)
                         .toCompletableFuture()
                         .join();
 

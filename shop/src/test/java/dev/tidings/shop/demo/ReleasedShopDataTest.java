@@ -61,7 +61,7 @@ class ReleasedShopDataTest {
 
             assertThat(get(demo, Part.USERS, "/users").findValuesAsString("name"))
                     .containsExactly("Ada", "Zoë");
-            assertThat(store(demo, "email").deadLetters().count(UnhandledFilter.ALL))
+            assertThat(store(demo, "email").parts().deadLetters().count(UnhandledFilter.ALL))
                     .isEqualTo(2);
             for (var key : List.of("confirmed", "rejected", "cancelled"))
                 assertThat(now(demo, orders.get(key))).isEqualTo(orders.get(key));
@@ -92,7 +92,7 @@ class ReleasedShopDataTest {
 
     private static void resume(Demo demo, JsonNode order) throws Exception {
         assertThat(now(demo, order).get("reason")).isEqualTo(order.get("reason"));
-        var sagas = store(demo, "order").sagas();
+        var sagas = store(demo, "order").parts().sagas();
         var saga = requireNonNull(sagas.find("order", order.get("id").asString()));
         assertThat(sagas.request(saga.id(), SagaRequest.RESUME, "the card takes refunds"))
                 .isTrue();

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,8 +80,14 @@ class EmailSentRefusedTest {
     }
 
     private void publish(String event) {
-        outside.publish(new OutgoingMessage(
-                "user.events", "user.created", MessageProperties.none(), event.getBytes(StandardCharsets.UTF_8)));
+        outside.publish(
+                new OutgoingMessage(
+                        "user.events",
+                        "user.created",
+                        MessageProperties.none(),
+                        event.getBytes(StandardCharsets.UTF_8)),
+                null,
+                true);
     }
 
     private ConfigurableApplicationContext start(EmbeddedDatabase database, int smtpPort) {
@@ -114,8 +121,9 @@ class EmailSentRefusedTest {
         }
 
         @Override
-        public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
-            if (!refuses) return super.publish(message);
+        public CompletionStage<PublishOutcome> publish(
+                OutgoingMessage message, @Nullable String key, boolean mustRoute) {
+            if (!refuses) return super.publish(message, key, mustRoute);
             refused.incrementAndGet();
             return CompletableFuture.completedStage(new PublishOutcome.Refused("an alarm"));
         }

@@ -15,11 +15,12 @@ import dev.tidings.spi.store.Store;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
 import dev.tidings.spring.TidingsAutoConfiguration.DatabaseParts;
-import java.lang.reflect.Proxy;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -118,22 +119,18 @@ class CommitIsHeardTest {
 
         /** Removes the signals of other instances, which would wake the relay too. */
         private static Store deaf(Store store) {
-            var parts = store.outbox();
+            var parts = store.parts().outbox();
             OutboxSignal none = new OutboxSignal() {
                 @Override
-                public void send() {}
+                public void send(long lanes) {}
 
                 @Override
-                public Listening listen(Runnable heard) {
+                public Listening listen(LongConsumer heard) {
                     return () -> {};
                 }
             };
             var deaf = new OutboxParts(parts.outbox(), parts.schedule(), parts.lanes(), parts.records(), none);
-            return (Store) Proxy.newProxyInstance(
-                    Store.class.getClassLoader(),
-                    new Class<?>[] {Store.class},
-                    (self, method, arguments) ->
-                            method.getName().equals("outbox") ? deaf : method.invoke(store, arguments));
+            return ForwardingStore.withOutbox(store, deaf);
         }
     }
 }

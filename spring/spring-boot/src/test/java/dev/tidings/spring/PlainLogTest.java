@@ -97,7 +97,7 @@ class PlainLogTest {
         assertThat(log.getAll())
                 .contains("has to do without: moves between queues (QueueAdmin)")
                 .as("the store for PostgreSQL has all ports")
-                .doesNotContain("(ChangeRecords)", "(ReservingOutbox)", "(VersionedWaits)");
+                .doesNotContain("(ChangeRecords)", "(Outbox)", "(SagaWaits)");
     }
 
     @Test

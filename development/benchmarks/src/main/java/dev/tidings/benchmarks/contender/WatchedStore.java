@@ -5,7 +5,7 @@ import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
@@ -37,7 +37,7 @@ final class WatchedStore extends ForwardingStore {
 
     @Override
     public OutboxParts outbox() {
-        var parts = store.outbox();
+        var parts = store.parts().outbox();
         return new OutboxParts(
                 watched(parts.outbox()),
                 parts.schedule(),
@@ -46,7 +46,7 @@ final class WatchedStore extends ForwardingStore {
                 parts.signal());
     }
 
-    /** A proxy keeps {@code ReservingOutbox}, and also links against a release without that interface. */
+    /** A proxy keeps {@code Outbox}, and also links against a release without that interface. */
     private Outbox watched(Outbox outbox) {
         return (Outbox) Proxy.newProxyInstance(
                 getClass().getClassLoader(), ClassUtils.getAllInterfaces(outbox), (self, method, arguments) -> {

@@ -252,8 +252,14 @@ class BrokerSecretsTest {
     /** The broker returns the message, which proves a login with the right to publish. */
     private static void publishes(Broker broker) {
         await().until(() -> broker.status() instanceof BrokerStatus.Connected
-                && broker.publish(new OutgoingMessage(
-                                        "", "nowhere", MessageProperties.none().messageId("probe"), new byte[0]))
+                && broker.publish(
+                                        new OutgoingMessage(
+                                                "",
+                                                "nowhere",
+                                                MessageProperties.none().messageId("probe"),
+                                                new byte[0]),
+                                        null,
+                                        true)
                                 .toCompletableFuture()
                                 .get()
                         instanceof PublishOutcome.Unroutable);

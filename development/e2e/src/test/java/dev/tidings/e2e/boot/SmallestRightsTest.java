@@ -263,7 +263,8 @@ class SmallestRightsTest {
         ledger.start(ledger.builder(brokerOf("viewer")).broker(broker).event(entry));
 
         var needsQueue = new OutgoingMessage(name, "ledger.entry", MessageProperties.none(), new byte[1]);
-        assertThat(broker.publish(needsQueue).toCompletableFuture().get()).isInstanceOf(PublishOutcome.Confirmed.class);
+        assertThat(broker.publish(needsQueue, null, true).toCompletableFuture().get())
+                .isInstanceOf(PublishOutcome.Confirmed.class);
     }
 
     private void createBindings() throws Exception {

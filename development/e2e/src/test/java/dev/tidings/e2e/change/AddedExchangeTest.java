@@ -169,7 +169,7 @@ class AddedExchangeTest {
             broker.declare(Topology.empty().exchange(exchange))
                     .toCompletableFuture()
                     .join();
-            assertThat(broker.publish(message).toCompletableFuture().join())
+            assertThat(broker.publish(message, null, true).toCompletableFuture().join())
                     .isInstanceOf(PublishOutcome.Confirmed.class);
         }
     }

@@ -258,7 +258,7 @@ class AdviceTest {
                 broker.start();
                 BrokerSteps.declared(broker, Topology.empty());
                 for (var text : List.of("read", "later"))
-                    broker.publish(BrokerSteps.message("", letters, text))
+                    broker.publish(BrokerSteps.message("", letters, text), null, true)
                             .toCompletableFuture()
                             .join();
 
@@ -311,13 +311,13 @@ class AdviceTest {
                 for (int i = 0; i < 100; i++) first.publisher().publish(new Audited("account-" + i % 10, i));
             }
 
-            bank.store.pauses().pause(bank.queue("checks"), "waits for the old topic");
-            bank.store.pauses().pause(bank.queue("audits"), "keeps the backlog for this test");
+            bank.store.parts().pauses().pause(bank.queue("checks"), "waits for the old topic");
+            bank.store.parts().pauses().pause(bank.queue("audits"), "keeps the backlog for this test");
             var second = bank.start(both.get(), former, moved);
             for (int i = 100; i < 200; i++) second.publisher().publish(new Checked("account-" + i % 10, i));
-            bank.store.pauses().resume(bank.queue("audits"));
+            bank.store.parts().pauses().resume(bank.queue("audits"));
             await().until(() -> audits.size() >= 100 && bank.count("unhandled") == 0);
-            bank.store.pauses().resume(bank.queue("checks"));
+            bank.store.parts().pauses().resume(bank.queue("checks"));
 
             await().untilAsserted(() -> assertThat(audits).containsExactlyInAnyOrderElementsOf(upTo(200)));
             assertThat(audits.stream()

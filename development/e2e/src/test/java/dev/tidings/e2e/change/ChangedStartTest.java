@@ -168,14 +168,14 @@ class ChangedStartTest {
     @Test
     void a_paused_queue_moves_only_when_it_is_resumed() {
         bank.start(old).close();
-        bank.store.pauses().pause(bank.queue("a"), "an audit");
+        bank.store.parts().pauses().pause(bank.queue("a"), "an audit");
         bank.publish(20);
 
         var next = bank.start(bank.on("b", Paid.class, Refunded.class).formerly(bank.queue("a")));
         assertThat(Bank.awaitTrouble(next, "queue-moving")).contains("subscriptions resume");
         assertThat(bank.bookings()).isEmpty();
 
-        bank.store.pauses().resume(bank.queue("a"));
+        bank.store.parts().pauses().resume(bank.queue("a"));
         bank.awaitEachOnce();
     }
 

@@ -12,7 +12,6 @@ import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.Trouble;
 import dev.tidings.e2e.change.Bank.Paid;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
@@ -106,7 +105,7 @@ class EmptyBrokerTest {
             }
 
             void awaitQueue() {
-                var admin = Objects.requireNonNull(Port.QUEUE_ADMIN.in(broker));
+                var admin = broker.admin().queues();
                 await().ignoreExceptions()
                         .until(() -> Objects.requireNonNull(admin.depthOf(name)).consumers() > 0);
             }
@@ -116,7 +115,7 @@ class EmptyBrokerTest {
             }
 
             boolean isHolding() {
-                return Objects.requireNonNull(Port.KNOWN_TOPOLOGY.in(broker)).isHolding();
+                return Objects.requireNonNull(broker.admin().knownTopology()).isHolding();
             }
 
             boolean hasSentAll() {

@@ -41,14 +41,14 @@ abstract class LeftoverCases {
         bank.start(bank.on("all", Paid.class).ordered());
         bank.publish(20);
         await().until(() -> bank.count("unhandled") == 17);
-        bank.store.pauses().pause(queue, "for a backlog");
+        bank.store.parts().pauses().pause(queue, "for a backlog");
         await().until(() -> leftovers.list().getFirst().broker().consumers() == 0);
         bank.publish(20);
         assertThatThrownBy(() -> leftovers.unbind(queue, null, ASKS)).hasMessageContaining("10 in the store");
 
         leftovers.unbind(queue, null, DISCARDS);
         bank.publish(20);
-        bank.store.pauses().resume(queue);
+        bank.store.parts().pauses().resume(queue);
 
         await().untilAsserted(() -> assertThat(bank.bookings()).hasSize(30).doesNotHaveDuplicates());
         for (int account = 0; account < 5; account++)
@@ -86,11 +86,11 @@ abstract class LeftoverCases {
         bank.publish(10);
         bank.awaitEachOnce();
         bank.start(bank.on("new", Paid.class, Refunded.class).formerly(queue));
-        bank.store.pauses().pause(queue, "delays the move");
+        bank.store.parts().pauses().pause(queue, "delays the move");
         old.close();
         assertThat(leftovers.list()).isEmpty();
         assertThatThrownBy(() -> leftovers.remove(queue, DISCARDS)).hasMessageContaining("takes part in a move");
-        bank.store.pauses().resume(queue);
+        bank.store.parts().pauses().resume(queue);
         bank.awaitMoved();
 
         leftovers.remove(queue, ASKS);

@@ -128,8 +128,10 @@ abstract class MoveCases {
         bank.publish(20);
         await().until(() -> bank.count("unhandled where queue like '%.b'") == 12);
         bank.store
+                .parts()
                 .deadLetters()
                 .replay(bank.store
+                        .parts()
                         .deadLetters()
                         .list(UnhandledFilter.ALL, 0, 1)
                         .getFirst()

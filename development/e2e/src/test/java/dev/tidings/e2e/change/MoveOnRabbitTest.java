@@ -1,13 +1,14 @@
 package dev.tidings.e2e.change;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.UnavailableException;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
+import dev.tidings.fixtures.BrokerAdmins;
 import dev.tidings.internal.broker.QueueAdmin;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.rabbit.RabbitNode;
@@ -15,7 +16,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class MoveOnRabbitTest extends MoveCases {
         bank.start(bank.on("a", Paid.class, Refunded.class).ordered()).close();
         bank.publish(20);
         var rabbit = Transport.RABBITMQ.connect(bank.pool, bank.name);
-        var admin = requireNonNull(rabbit.adapterPort(QueueAdmin.class));
+        var admin = rabbit.admin().queues();
         var hasFailed = new AtomicBoolean();
         InvocationHandler failingOnce = (proxy, method, arguments) -> {
             if (!method.getName().equals("rebind") || arguments[0].equals(Set.of()) || hasFailed.getAndSet(true))
@@ -42,9 +42,10 @@ class MoveOnRabbitTest extends MoveCases {
         };
         var broker = new ForwardingBroker(rabbit) {
             @Override
-            public <T> @Nullable T adapterPort(Class<T> port) {
-                if (port != QueueAdmin.class) return null;
-                return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, failingOnce));
+            public BrokerAdmin admin() {
+                var queues = (QueueAdmin) Proxy.newProxyInstance(
+                        getClass().getClassLoader(), new Class<?>[] {QueueAdmin.class}, failingOnce);
+                return BrokerAdmins.with(super.admin(), queues, super.admin().routing());
             }
         };
 

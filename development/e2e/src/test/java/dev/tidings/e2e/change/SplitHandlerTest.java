@@ -124,7 +124,7 @@ class SplitHandlerTest {
         }
 
         void replayAll(int count) {
-            var letters = bank.store.deadLetters();
+            var letters = bank.store.parts().deadLetters();
             await().until(() -> letters.list(UnhandledFilter.ALL, 0, 10), all -> all.size() == count)
                     .forEach(letter -> letters.replay(letter.id()));
         }
@@ -196,12 +196,12 @@ class SplitHandlerTest {
             var first = bank.start(books, named);
             bank.awaitMoved();
             first.close();
-            bank.store.pauses().pause(bank.queue("mails"), "the mail server is down");
+            bank.store.parts().pauses().pause(bank.queue("mails"), "the mail server is down");
             var split = bank.start(books, named);
             bank.publish(5);
             bank.awaitEachOnce();
             split.close();
-            bank.store.pauses().resume(bank.queue("mails"));
+            bank.store.parts().pauses().resume(bank.queue("mails"));
             bank.publish(5);
 
             bank.start(whole);

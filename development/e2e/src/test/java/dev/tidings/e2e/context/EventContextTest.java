@@ -82,7 +82,7 @@ class EventContextTest {
         var writer = world.start(builder ->
                 builder.store(store).types(Noted.class).propagate("tenant").interceptor(new Tenants()));
         for (var tenant : List.of("a", "a", "a", "b", "b", "a")) append(writer, tenant);
-        var transactions = new NotedTransactions(store.transactions(), false);
+        var transactions = new NotedTransactions(store.parts().transactions(), false);
 
         world.start(builder -> builder.store(store)
                 .transactions(transactions)
@@ -103,7 +103,7 @@ class EventContextTest {
         var refuses = new AtomicBoolean(true);
         var seen = new ConcurrentLinkedQueue<String>();
         var tidings = world.start(builder -> builder.store(store)
-                .transactions(new NotedTransactions(store.transactions(), hasPersistenceContext))
+                .transactions(new NotedTransactions(store.parts().transactions(), hasPersistenceContext))
                 .propagate("tenant")
                 .interceptor(new Tenants())
                 .interceptor(new MessageInterceptor() {
@@ -155,6 +155,6 @@ class EventContextTest {
     }
 
     private String storedSource() {
-        return store.events().read(STREAM, 0, 1).getFirst().content().source();
+        return store.parts().events().read(STREAM, 0, 1).getFirst().content().source();
     }
 }

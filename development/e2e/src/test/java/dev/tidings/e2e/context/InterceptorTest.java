@@ -166,7 +166,7 @@ class InterceptorTest {
     @Test
     void only_messages_with_the_same_context_share_a_batch() throws Exception {
         var store = InMemoryStore.create();
-        var transactions = new NotedTransactions(store.transactions(), false);
+        var transactions = new NotedTransactions(store.parts().transactions(), false);
         var gate = new CountDownLatch(1);
         var tidings = world.start(builder -> builder.store(store)
                 .transactions(transactions)

@@ -219,8 +219,11 @@ class PropagationTest {
             {"id": "%s", "type": "rental.booked", "data": {"key": "1"}}""".formatted(UUID.randomUUID());
         try (var client = world.broker().connect()) {
             client.start();
-            client.publish(new OutgoingMessage(
-                            "", QUEUE, MessageProperties.none().headers(headers), body.getBytes(UTF_8)))
+            client.publish(
+                            new OutgoingMessage(
+                                    "", QUEUE, MessageProperties.none().headers(headers), body.getBytes(UTF_8)),
+                            null,
+                            true)
                     .toCompletableFuture()
                     .join();
         }

@@ -80,7 +80,7 @@ class TenantsApartTest {
                 .broker(InMemoryBroker.create().connect())
                 .format(CloudEventsJson.format())
                 .store(store)
-                .transactions(watched(store.transactions(), setup))
+                .transactions(watched(store.parts().transactions(), setup))
                 .propagate("tenant")
                 .propagate("baggage");
         if (setup != Setup.PROPAGATION_ALONE) builder.interceptor(new Tenants()).interceptor(new SetLocal());

@@ -53,7 +53,8 @@ class RecurringGuideTest {
                 .on(ReportDue.class, (message, tx) -> days.add(message.data().day())));
         try (var tidings = builder.build()) {
             tidings.start();
-            await().until(() -> store.recurrences()
+            await().until(() -> store.parts()
+                            .recurrences()
                             .read(URI.create(SOURCE), "nightly-report")
                             .position()
                     != null);

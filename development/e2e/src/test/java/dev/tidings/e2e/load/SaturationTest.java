@@ -111,10 +111,6 @@ class SaturationTest {
 
         private Broker counting(Broker broker) {
             return new ForwardingBroker(broker) {
-                @Override
-                public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
-                    return broker.publish(counted(message));
-                }
 
                 @Override
                 public CompletionStage<PublishOutcome> publish(

@@ -25,7 +25,7 @@ import dev.tidings.internal.store.PersonalKeys.StoredKey;
 import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.lang.reflect.InvocationTargetException;
@@ -171,7 +171,7 @@ final class CanaryService implements AutoCloseable {
         private Object watch(Method method, Object @Nullable [] arguments) throws Throwable {
             if (method.getName().equals("named")) askedAt.put(Thread.currentThread(), ticks.incrementAndGet());
             try {
-                var result = method.invoke(store.personalKeys(), arguments);
+                var result = method.invoke(store.parts().personalKeys(), arguments);
                 for (Object each : result instanceof List<?> keys ? keys : List.of(result))
                     if (each instanceof StoredKey key) step(canaryOf(key.person()));
                 return result;
@@ -210,7 +210,7 @@ final class CanaryService implements AutoCloseable {
     }
 
     private void erase(Canary canary) {
-        store.personalKeys().erase(canary.person);
+        store.parts().personalKeys().erase(canary.person);
         canary.erasedAt = ticks.incrementAndGet();
         if (canary.routeAfterwards.isEmpty()) return;
         underWay.add(canary.person + " " + AGAIN);

@@ -47,7 +47,8 @@ final class Ciphertexts extends ForwardingFormat {
     List<String> readable(String text, Store store) {
         return written.stream()
                 .filter(each -> each.value().contains(text))
-                .filter(each -> !store.personalKeys().named(List.of(each.key())).isEmpty())
+                .filter(each ->
+                        !store.parts().personalKeys().named(List.of(each.key())).isEmpty())
                 .map(each -> each.member() + "=" + each.value())
                 .toList();
     }

@@ -31,7 +31,7 @@ import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -107,7 +107,7 @@ abstract class ErasedStaysErasedCases {
 
     /** Commits an erasure, as the command line does. */
     private void eraseElsewhere() {
-        store().personalKeys().erase(ada);
+        store().parts().personalKeys().erase(ada);
     }
 
     private void assertThatTheNameIsGone() {
@@ -413,7 +413,7 @@ abstract class ErasedStaysErasedCases {
                 .replaceAll("tidings:personal:[\\w-]+", NAME)
                 .getBytes(UTF_8);
 
-        assertThatThrownBy(() -> store().deadLetters().replay(id, corrected))
+        assertThatThrownBy(() -> store().parts().deadLetters().replay(id, corrected))
                 .as("without the master key")
                 .hasMessageContainingAll("\"name\"", "Keep the encrypted text");
         tidings.deadLetters().replay(id, corrected);

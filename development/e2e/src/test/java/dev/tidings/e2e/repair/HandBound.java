@@ -1,7 +1,9 @@
 package dev.tidings.e2e.repair;
 
+import dev.tidings.fixtures.BrokerAdmins;
 import dev.tidings.internal.broker.Routing;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.ForwardingBroker;
 import java.util.concurrent.CompletionStage;
@@ -28,10 +30,9 @@ final class HandBound extends ForwardingBroker {
     }
 
     @Override
-    public <T> @Nullable T adapterPort(Class<T> port) {
-        var own = super.adapterPort(port);
-        if (!(own instanceof Routing routing) || port != Routing.class) return own;
-        return port.cast(new Routing() {
+    public BrokerAdmin admin() {
+        var routing = super.admin().routing();
+        return BrokerAdmins.with(super.admin(), super.admin().queues(), new Routing() {
             @Override
             public @Nullable Identity identity() {
                 return routing.identity();

@@ -4,11 +4,11 @@ import static dev.tidings.fixtures.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.fixtures.Checkout;
+import dev.tidings.fixtures.store.StoreContract;
 import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.KeyedQueueContract;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
-import dev.tidings.testkit.contract.store.StoreContract;
 import dev.tidings.testkit.contract.transactions.TransactionsContract;
 import java.io.IOException;
 import java.lang.reflect.Method;

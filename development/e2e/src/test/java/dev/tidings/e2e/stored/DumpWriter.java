@@ -108,7 +108,7 @@ final class DumpWriter {
         jobs.start(Scales.JOB, "operator", "the scales work again", ReplayPace.DEFAULT);
         // An instance deletes its note at a stop. This one stands for a killed instance.
         var trouble = new Trouble("tick-fails", "count", 1, null, "not now");
-        PostgresStore.of(sql.dataSource()).troubles().note("killed", List.of(trouble), Depot.SOON);
+        PostgresStore.of(sql.dataSource()).parts().troubles().note("killed", List.of(trouble), Depot.SOON);
     }
 
     private void writeWaits() {
@@ -253,7 +253,7 @@ final class DumpWriter {
     }
 
     private void cancel(String order) throws Exception {
-        var sagas = PostgresStore.of(sql.dataSource()).sagas();
+        var sagas = PostgresStore.of(sql.dataSource()).parts().sagas();
         sagas.request(requireNonNull(sagas.find("order", order)).id(), SagaRequest.CANCEL, "by the customer");
     }
 

@@ -98,11 +98,14 @@ final class KafkaCases {
         BrokerSteps.declared(publisher, Topology.empty());
         var properties = new MessageProperties(null, null, null, null, null, null, null, null, Map.of());
         publisher
-                .publish(new OutgoingMessage(
-                        "",
-                        queue,
-                        properties,
-                        CloudEventsJson.format().encode(event).body()))
+                .publish(
+                        new OutgoingMessage(
+                                "",
+                                queue,
+                                properties,
+                                CloudEventsJson.format().encode(event).body()),
+                        null,
+                        true)
                 .toCompletableFuture()
                 .join();
         Faces.patiently()

@@ -112,7 +112,7 @@ class BareMessagesTest {
     private void send(String exchange, String key, MessageProperties properties, String json) {
         try (var client = applications.broker().connect()) {
             client.start();
-            client.publish(new OutgoingMessage(exchange, key, properties, json.getBytes(UTF_8)));
+            client.publish(new OutgoingMessage(exchange, key, properties, json.getBytes(UTF_8)), null, true);
         }
     }
 
@@ -121,7 +121,9 @@ class BareMessagesTest {
     }
 
     private List<Event> history(String id) {
-        return store.history().find(List.of(id), 100).stream().map(Entry::event).toList();
+        return store.parts().history().find(List.of(id), 100).stream()
+                .map(Entry::event)
+                .toList();
     }
 
     @Test
@@ -315,7 +317,8 @@ class BareMessagesTest {
             throws Exception {
         var bare = new IncomingMessage(QUEUE, "customers", "created", TYPED, ADA.getBytes(UTF_8));
         var key = new InboxKey(QUEUE, URI.create("urn:tidings:bare:" + value), "7", Message.UNKNOWN_TIME);
-        store.unhandled()
+        store.parts()
+                .unhandled()
                 .messages()
                 .store(
                         new UnhandledMessage(bare, key, value, null, "7", false),

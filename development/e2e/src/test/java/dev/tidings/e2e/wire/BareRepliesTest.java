@@ -43,7 +43,7 @@ class BareRepliesTest {
                 var reply = new MessageProperties(
                         contentType, null, null, request.correlationId(), null, null, null, null, Map.of());
                 delivery.ack();
-                owner.publish(new OutgoingMessage("", requireNonNull(request.replyTo()), reply, body));
+                owner.publish(new OutgoingMessage("", requireNonNull(request.replyTo()), reply, body), null, true);
             });
             return applications
                     .start(caller -> caller.types(AskQuote.class))

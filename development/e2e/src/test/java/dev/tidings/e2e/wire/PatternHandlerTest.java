@@ -230,7 +230,7 @@ class PatternHandlerTest {
     private void send(String exchange, String key, MessageProperties properties, String body) {
         try (var client = applications.broker().connect()) {
             client.start();
-            client.publish(new OutgoingMessage(exchange, key, properties, body.getBytes(UTF_8)))
+            client.publish(new OutgoingMessage(exchange, key, properties, body.getBytes(UTF_8)), null, true)
                     .toCompletableFuture()
                     .join();
         }

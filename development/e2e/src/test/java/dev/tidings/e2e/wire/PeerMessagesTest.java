@@ -82,11 +82,14 @@ class PeerMessagesTest {
     private void send(String json, MessageProperties properties) {
         try (var client = applications.broker().connect()) {
             client.start();
-            client.publish(new OutgoingMessage(
-                    "user.events",
-                    "user.scored",
-                    properties,
-                    json.replace("NOW", sent).getBytes(UTF_8)));
+            client.publish(
+                    new OutgoingMessage(
+                            "user.events",
+                            "user.scored",
+                            properties,
+                            json.replace("NOW", sent).getBytes(UTF_8)),
+                    null,
+                    true);
         }
     }
 

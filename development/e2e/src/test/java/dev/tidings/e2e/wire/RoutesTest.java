@@ -66,7 +66,7 @@ class RoutesTest {
     private void send(String key, MessageProperties properties, String json) {
         try (var client = applications.broker().connect()) {
             client.start();
-            client.publish(new OutgoingMessage("orders", key, properties, json.getBytes(UTF_8)));
+            client.publish(new OutgoingMessage("orders", key, properties, json.getBytes(UTF_8)), null, true);
         }
     }
 

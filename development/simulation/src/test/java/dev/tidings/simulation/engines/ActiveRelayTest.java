@@ -57,15 +57,15 @@ class ActiveRelayTest {
     }
 
     @Test
-    void the_lanes_come_together_when_the_last_earlier_release_has_gone() {
-        var old = relays.startOfEarlierRelease("old").instance();
+    void the_lanes_come_together_when_the_last_relay_that_is_behind_has_gone() {
+        var behind = relays.startBehind("behind").instance();
         var one = relays.start("one").instance();
         relays.start("two");
         stage.passes(ofSeconds(30));
         relays.publish(one, 200);
         assertThat(publishers()).hasSize(3);
 
-        old.close();
+        behind.close();
         stage.passes(ofSeconds(5));
         relays.sent().clear();
         relays.publish(one, 200);

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,7 +153,7 @@ class DeadLetterQueueTest {
         var client = broker.connect();
         client.start();
         var properties = MessageProperties.none().messageId("theirs").headers(headers);
-        client.publish(new OutgoingMessage("", Stage.QUEUE, properties, "nothing".getBytes(UTF_8)));
+        client.publish(new OutgoingMessage("", Stage.QUEUE, properties, "nothing".getBytes(UTF_8)), null, true);
     }
 
     private IncomingMessage parked() {
@@ -181,9 +182,10 @@ class DeadLetterQueueTest {
         }
 
         @Override
-        public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+        public CompletionStage<PublishOutcome> publish(
+                OutgoingMessage message, @Nullable String key, boolean mustRoute) {
             var outcome = message.routingKey().equals(PARKED) ? instead.poll() : null;
-            return outcome == null ? super.publish(message) : CompletableFuture.completedStage(outcome);
+            return outcome == null ? super.publish(message, key, mustRoute) : CompletableFuture.completedStage(outcome);
         }
     }
 }

@@ -9,7 +9,7 @@ import dev.tidings.MessageProperties;
 import dev.tidings.Subscription;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.publish.TimeOrderedIds;
-import dev.tidings.internal.store.ReservingOutbox;
+import dev.tidings.internal.store.Outbox;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.Instance;
 import dev.tidings.spi.OutgoingMessage;
@@ -43,7 +43,7 @@ class FirstCopiesTest {
 
     @Test
     void an_old_first_copy_is_looked_up() {
-        deliver(bornAt(start(plain -> plain).time().minus(ReservingOutbox.LASTS)));
+        deliver(bornAt(start(plain -> plain).time().minus(Outbox.LASTS)));
 
         assertThat(stage.called("Inbox.look")).hasSize(1);
     }
@@ -56,7 +56,7 @@ class FirstCopiesTest {
         other.start();
         other.consume(Stage.QUEUE, 1, delivery -> {});
         one.start();
-        other.publish(bornAt(one.time()));
+        other.publish(bornAt(one.time()), null, true);
 
         other.close();
         stage.passes(ofMillis(10));
@@ -123,7 +123,7 @@ class FirstCopiesTest {
     private void deliver(OutgoingMessage message) {
         var other = stage.broker().connect();
         other.start();
-        other.publish(message);
+        other.publish(message, null, true);
         stage.passes(ofMillis(10));
     }
 }

@@ -128,7 +128,7 @@ class GrowingBatchTest {
 
     @Test
     void lanes_move_under_load_without_a_duplicate() {
-        relays.startOfEarlierRelease("two");
+        relays.startBehind("two");
         for (int door = 0; door < 600; door++) {
             commitEach(new BellPressed("door" + door, 1));
             stage.passes(ofMillis(4));

@@ -37,7 +37,7 @@ class LanesTest {
     @Test
     void slow_publishes_do_not_cost_a_relay_its_lanes() {
         var one = relays.start("one").instance();
-        relays.startOfEarlierRelease("two");
+        relays.startBehind("two");
         stage.passes(ofSeconds(30));
         relays.publishingTakes(ofSeconds(1));
 
@@ -105,7 +105,7 @@ class LanesTest {
     @Test
     void beside_an_earlier_release_instances_share_the_lanes_after_each_change() {
         var one = relays.start("one");
-        var two = relays.startOfEarlierRelease("two");
+        var two = relays.startBehind("two");
         stage.passes(ofSeconds(30));
 
         relays.publish(one.instance(), 400);
@@ -161,7 +161,7 @@ class LanesTest {
     /** Three relays hold 22, 22 and 20 lanes. */
     @Test
     void a_relay_with_the_smaller_share_stops_hurrying() {
-        for (var name : List.of("one", "two", "three")) relays.startOfEarlierRelease(name);
+        for (var name : List.of("one", "two", "three")) relays.startBehind(name);
         stage.passes(ofMinutes(1));
         int before = stage.called("Lanes.renew").size();
 
@@ -173,7 +173,7 @@ class LanesTest {
     @Test
     void each_relay_takes_only_its_share_of_free_lanes() {
         var one = relays.start("one").instance();
-        relays.startOfEarlierRelease("two");
+        relays.startBehind("two");
         relays.start("three");
         stage.passes(ofMinutes(1));
         int before = stage.called("Lanes.release").size();
@@ -190,7 +190,7 @@ class LanesTest {
     @Test
     void scheduled_messages_leave_on_time_from_any_relay() {
         var one = relays.start("one").instance();
-        relays.startOfEarlierRelease("two");
+        relays.startBehind("two");
         stage.passes(ofSeconds(30));
         one.transacts(tx -> {
             for (int door = 0; door < 100; door++)
@@ -219,7 +219,7 @@ class LanesTest {
     @Test
     void a_relay_without_its_broker_gives_up_its_lanes() {
         var one = relays.start("one");
-        var two = relays.startOfEarlierRelease("two");
+        var two = relays.startBehind("two");
         stage.passes(ofSeconds(30));
         one.cutOff(true);
         var since = stage.now();
@@ -244,7 +244,7 @@ class LanesTest {
     @Test
     void short_broker_outages_do_not_move_lanes() {
         var one = relays.start("one");
-        relays.startOfEarlierRelease("two");
+        relays.startBehind("two");
         stage.passes(ofSeconds(30));
 
         one.cutOff(true);
@@ -262,7 +262,7 @@ class LanesTest {
     @Test
     void a_committed_message_leaves_at_once_from_any_relay() {
         var one = relays.start("one").instance();
-        relays.startOfEarlierRelease("two");
+        relays.startBehind("two");
         stage.passes(ofMinutes(1));
         var before = stage.now();
 

@@ -66,7 +66,7 @@ class LookAheadTest {
         forwarder.start();
         var properties = new MessageProperties(
                 null, null, "forwarded", null, null, null, "urn:forwarder", stage.time(), Map.of());
-        forwarder.publish(new OutgoingMessage("", Stage.QUEUE, properties, "bell".getBytes(UTF_8)));
+        forwarder.publish(new OutgoingMessage("", Stage.QUEUE, properties, "bell".getBytes(UTF_8)), null, true);
 
         handling(stage, 2, ofMillis(1));
         stage.until(() -> stage.broker().waiting(Stage.QUEUE) + stage.broker().unsettled(Stage.QUEUE) == 0);
@@ -89,8 +89,11 @@ class LookAheadTest {
         archive.start();
         var properties =
                 new MessageProperties(null, null, "old", null, null, null, "urn:archive", stage.time(), Map.of());
-        archive.publish(new OutgoingMessage(
-                "", Stage.QUEUE, properties, stage.format().encode(old).body()));
+        archive.publish(
+                new OutgoingMessage(
+                        "", Stage.QUEUE, properties, stage.format().encode(old).body()),
+                null,
+                true);
 
         handling(stage, 2, ofMillis(1));
 

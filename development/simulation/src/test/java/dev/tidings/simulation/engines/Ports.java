@@ -93,26 +93,16 @@ final class Ports implements PortCalls.Mishaps, Wiring {
     @Override
     public OutboxSignal signal(OutboxSignal sound) {
         return new OutboxSignal() {
+
             @Override
-            public void send() {
+            public void send(long lanes) {
                 note("OutboxSignal.send");
-                sound.send();
+                sound.send(lanes);
             }
 
             @Override
-            public Listening listen(Runnable heard) {
+            public Listening listen(LongConsumer heard) {
                 return sound.listen(heard);
-            }
-
-            @Override
-            public void sendForLanes(long lanes) {
-                note("OutboxSignal.send");
-                sound.sendForLanes(lanes);
-            }
-
-            @Override
-            public Listening listenForLanes(LongConsumer heard) {
-                return sound.listenForLanes(heard);
             }
         };
     }

@@ -68,8 +68,14 @@ class QueueAgesTest implements TidingsListener {
         var properties = new MessageProperties(null, null, null, null, null, null, null, timestamp, Map.of());
         var stranger = stage.broker().connect();
         stranger.start();
-        stranger.publish(new OutgoingMessage(
-                "", Stage.QUEUE, properties, stage.format().encode(message).body()));
+        stranger.publish(
+                new OutgoingMessage(
+                        "",
+                        Stage.QUEUE,
+                        properties,
+                        stage.format().encode(message).body()),
+                null,
+                true);
     }
 
     /** Sends a message that has no time of its own, as a bare one. */

@@ -16,6 +16,7 @@ import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.ForwardingBroker;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.sql.Connection;
@@ -26,6 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +72,7 @@ class RelayLifecycleTest {
         relay.close(SOON);
 
         assertThat(listening).isFalse();
-        assertThat(store.outbox().lanes().take("two", 64, SOON))
+        assertThat(store.parts().outbox().lanes().take("two", 64, SOON))
                 .as("it has left")
                 .hasSize(64);
     }
@@ -83,7 +86,7 @@ class RelayLifecycleTest {
         add();
 
         assertThat(everListened).hasValue(0);
-        assertThat(store.outbox().lanes().take("two", 64, SOON)).hasSize(64);
+        assertThat(store.parts().outbox().lanes().take("two", 64, SOON)).hasSize(64);
     }
 
     @Test
@@ -105,7 +108,7 @@ class RelayLifecycleTest {
 
         leaving.close(SOON);
 
-        assertThat(store.outbox().lanes().take("two", Lane.COUNT, SOON)).hasSize(Lane.COUNT);
+        assertThat(store.parts().outbox().lanes().take("two", Lane.COUNT, SOON)).hasSize(Lane.COUNT);
     }
 
     /** A store sends signals only until its listening is closed. */
@@ -138,11 +141,12 @@ class RelayLifecycleTest {
         add();
         waiting.start();
         await().until(() -> silent.asked);
-        assertThat(store.outbox().lanes().take("two", Lane.COUNT, SOON)).isEmpty();
+        assertThat(store.parts().outbox().lanes().take("two", Lane.COUNT, SOON)).isEmpty();
 
         waiting.close(Duration.ofMillis(1));
 
-        await().until(() -> store.outbox().lanes().take("two", Lane.COUNT, SOON).size() == Lane.COUNT);
+        await().until(() ->
+                store.parts().outbox().lanes().take("two", Lane.COUNT, SOON).size() == Lane.COUNT);
     }
 
     @Test
@@ -168,13 +172,14 @@ class RelayLifecycleTest {
 
     private Relay relay(Broker by, RelaySettings settings) {
         return Relay.of(
-                new OutboxParts(
-                        store.outbox().outbox(),
-                        store.outbox().schedule(),
-                        store.outbox().lanes(),
-                        store.outbox().records(),
-                        new Counting()),
-                store.outboxView(),
+                ForwardingStore.withOutbox(
+                        store,
+                        new OutboxParts(
+                                store.parts().outbox().outbox(),
+                                store.parts().outbox().schedule(),
+                                store.parts().outbox().lanes(),
+                                store.parts().outbox().records(),
+                                new Counting())),
                 by,
                 "one",
                 settings,
@@ -198,7 +203,7 @@ class RelayLifecycleTest {
     private void add(Connection connection, String id) throws SQLException {
         var message =
                 new OutgoingMessage("", Stage.QUEUE, MessageProperties.none().messageId(id), new byte[0]);
-        store.outbox().outbox().add(connection, List.of(new PendingMessage(message, null, true)));
+        store.parts().outbox().outbox().add(connection, List.of(new PendingMessage(message, null, true)));
     }
 
     /** A broker that never answers. */
@@ -211,7 +216,8 @@ class RelayLifecycleTest {
         }
 
         @Override
-        public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+        public CompletionStage<PublishOutcome> publish(
+                OutgoingMessage message, @Nullable String key, boolean mustRoute) {
             asked = true;
             return new CompletableFuture<>();
         }
@@ -220,12 +226,12 @@ class RelayLifecycleTest {
     private final class Counting implements OutboxSignal {
 
         @Override
-        public void send() {
+        public void send(long lanes) {
             if (listening.get()) signalsWhileListening.incrementAndGet();
         }
 
         @Override
-        public Listening listen(Runnable heard) {
+        public Listening listen(LongConsumer heard) {
             everListened.incrementAndGet();
             listening.set(true);
             return () -> listening.set(false);

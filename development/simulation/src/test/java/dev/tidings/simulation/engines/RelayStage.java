@@ -8,12 +8,17 @@ import dev.tidings.MessageProperties;
 import dev.tidings.RelaySettings;
 import dev.tidings.Subscription;
 import dev.tidings.internal.broker.LocalDelivery;
-import dev.tidings.simulation.AlwaysSharing;
+import dev.tidings.internal.store.Lanes;
+import dev.tidings.internal.store.OutboxParts;
+import dev.tidings.simulation.Reservations;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.Instance;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.testkit.ForwardingBroker;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +42,12 @@ final class RelayStage {
     private Function<Object, @Nullable PublishOutcome> answers = what -> null;
     private Duration answersTake = Duration.ZERO;
     private Duration publishingTakes = Duration.ZERO;
-    private @Nullable LocalDelivery local;
+    private LocalDelivery local = LocalDelivery.NEVER;
+
+    /** Leaves all messages to the relays, until a test adapts the stores. */
+    RelayStage() {
+        stage.adaptStores(Reservations::refused);
+    }
 
     Stage stage() {
         return stage;
@@ -65,9 +75,19 @@ final class RelayStage {
         publishingTakes = time;
     }
 
-    /** Gives this port to the brokers of instances that start from now on. */
-    void deliversLocally(LocalDelivery port) {
-        local = port;
+    /** Lets the brokers of instances that start from now on deliver before they store. */
+    void deliversLocally(Runnable whenAskedToConfirm) {
+        local = new LocalDelivery() {
+            @Override
+            public boolean isPossible() {
+                return true;
+            }
+
+            @Override
+            public void confirmNow() {
+                whenAskedToConfirm.run();
+            }
+        };
     }
 
     Sender start(String name) {
@@ -78,11 +98,20 @@ final class RelayStage {
         return new Sender(name, relay);
     }
 
-    /** Starts an instance whose relay always shares the lanes. */
-    Sender startOfEarlierRelease(String name) {
-        stage.adaptStores(AlwaysSharing::in);
+    /** Starts an instance whose relay always says that it is behind, so that all relays share the lanes. */
+    Sender startBehind(String name) {
+        stage.adaptStores(store -> {
+            var parts = store.outbox();
+            var lanes = (Lanes) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {Lanes.class}, (self, method, arguments) -> {
+                        if (method.getName().equals("renew")) arguments[2] = true;
+                        return method.invoke(parts.lanes(), arguments);
+                    });
+            return Reservations.refused(ForwardingStore.withOutbox(
+                    store, new OutboxParts(parts.outbox(), parts.schedule(), lanes, parts.records(), parts.signal())));
+        });
         var sender = start(name);
-        stage.adaptStores(store -> store);
+        stage.adaptStores(Reservations::refused);
         return sender;
     }
 
@@ -149,8 +178,18 @@ final class RelayStage {
         }
 
         @Override
-        public <T> @Nullable T adapterPort(Class<T> port) {
-            return port.isInstance(local) ? port.cast(local) : super.adapterPort(port);
+        public BrokerAdmin admin() {
+            var admin = super.admin();
+            return new BrokerAdmin(
+                    admin.queues(),
+                    admin.routing(),
+                    admin.tags(),
+                    admin.readers(),
+                    admin.prefetches(),
+                    local,
+                    admin.types(),
+                    admin.host(),
+                    admin.knownTopology());
         }
 
         void cutOff(boolean cutOff) {
@@ -172,13 +211,16 @@ final class RelayStage {
         }
 
         @Override
-        public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+        public CompletionStage<PublishOutcome> publish(
+                OutgoingMessage message, @Nullable String key, boolean mustRoute) {
             if (publishingTakes.isPositive()) waitsToPublish();
             sent.add(new Sent(name, stage.data(message), stage.now(), message.properties()));
             var instead = answers.apply(stage.data(message));
             var outcome = instead != null
                     ? instead
-                    : super.publish(message).toCompletableFuture().join();
+                    : super.publish(message, key, mustRoute)
+                            .toCompletableFuture()
+                            .join();
             if (answersTake.isZero()) return CompletableFuture.completedStage(outcome);
             var late = new CompletableFuture<PublishOutcome>();
             stage.simulation().after(answersTake, () -> late.complete(outcome));

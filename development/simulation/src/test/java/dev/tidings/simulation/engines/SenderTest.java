@@ -11,10 +11,11 @@ import dev.tidings.RelaySettings;
 import dev.tidings.Tidings;
 import dev.tidings.TidingsException;
 import dev.tidings.internal.publish.Copy;
+import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.internal.store.Reservation;
-import dev.tidings.internal.store.ReservingOutbox;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.simulation.PortStub;
 import dev.tidings.simulation.Reservations;
 import dev.tidings.simulation.engines.RelayStage.Repaired;
@@ -22,8 +23,7 @@ import dev.tidings.simulation.engines.RelayStage.Sent;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.Instance;
 import dev.tidings.spi.PublishOutcome;
-import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import dev.tidings.testkit.internal.simulation.SimulatedStore;
 import java.sql.Connection;
 import java.time.Duration;
@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** The instance that commits a message also sends it. Times are simulated. */
@@ -45,7 +46,7 @@ class SenderTest {
     private final Stage stage = relays.stage();
 
     SenderTest() {
-        stage.adaptStores(Reservations::on);
+        stage.adaptStores(UnaryOperator.identity());
     }
 
     @Test
@@ -126,7 +127,7 @@ class SenderTest {
         relays.publishingTakes(Duration.ZERO);
         drain();
         assertThat(sent()).hasSize(50).doesNotHaveDuplicates();
-        return stage.called("ReservingOutbox.reserve").size();
+        return stage.called("Outbox.reserve").size();
     }
 
     @Test
@@ -151,9 +152,9 @@ class SenderTest {
         assertThat(marked(Copy.FIRST)).containsExactly(new Repaired(1));
     }
 
-    private static Store reservingOnlyTheFirst(Store store) {
-        var sound = Reservations.of(store);
-        return Reservations.with(store, PortStub.of(ReservingOutbox.class, sound, (method, real) -> {
+    private static StoreParts reservingOnlyTheFirst(StoreParts store) {
+        var sound = store.outbox().outbox();
+        return Reservations.with(store, PortStub.of(Outbox.class, sound, (method, real) -> {
             if (!method.equals("reserve")) return real.call();
             var connection = real.argument(0, Connection.class);
             var rows = ((List<?>) real.arguments()[1])
@@ -192,7 +193,7 @@ class SenderTest {
         });
         stage.passes(ofSeconds(5));
 
-        assertThat(stage.called("ReservingOutbox.reserve")).hasSize(1);
+        assertThat(stage.called("Outbox.reserve")).hasSize(1);
         assertThat(sent()).isEmpty();
     }
 
@@ -228,7 +229,7 @@ class SenderTest {
     @Test
     void the_relay_reads_a_follower_only_when_it_comes_and_when_it_is_free() {
         var reads = new ArrayList<Object>();
-        stage.adaptStores(store -> countingReads(Reservations.on(store), reads));
+        stage.adaptStores(store -> countingReads(store, reads));
         var active = start("active");
         var other = start("other");
         relays.answersTake(ofSeconds(1));
@@ -249,7 +250,7 @@ class SenderTest {
         assertThat(reads).hasSizeBetween(39, 1 + 2 * 39);
     }
 
-    private static Store countingReads(Store store, List<Object> reads) {
+    private static StoreParts countingReads(StoreParts store, List<Object> reads) {
         var parts = store.outbox();
         var records = PortStub.of(OutboxRecords.class, parts.records(), (method, real) -> {
             var answer = real.call();

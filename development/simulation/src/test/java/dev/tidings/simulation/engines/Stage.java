@@ -21,14 +21,15 @@ import dev.tidings.eventstore.EventStore;
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.store.EventLog.EventRecord;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.OutgoingMessage;
-import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.internal.simulation.ReferenceFormat;
 import dev.tidings.testkit.internal.simulation.Service;
 import dev.tidings.testkit.internal.simulation.SimulatedBroker;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.Simulation;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.sql.Connection;
@@ -75,7 +76,7 @@ final class Stage {
     private final Ports ports = new Ports(this::now);
     private final Service.World world;
     private final Tidings others;
-    private UnaryOperator<Store> adapting = store -> store;
+    private UnaryOperator<StoreParts> adapting = store -> store;
 
     Stage() {
         this(1);
@@ -112,8 +113,8 @@ final class Stage {
         return broker;
     }
 
-    InMemoryStore store() {
-        return store;
+    StoreParts store() {
+        return store.parts();
     }
 
     MessageFormat format() {
@@ -162,7 +163,7 @@ final class Stage {
     }
 
     /** Changes the store of each instance that starts from now on. */
-    void adaptStores(UnaryOperator<Store> change) {
+    void adaptStores(UnaryOperator<StoreParts> change) {
         adapting = change;
     }
 
@@ -181,7 +182,7 @@ final class Stage {
     }
 
     List<DeadLetter> deadLetters() {
-        return store.deadLetters().list(UnhandledFilter.ALL, 0, MOST_DEAD_LETTERS);
+        return store.parts().deadLetters().list(UnhandledFilter.ALL, 0, MOST_DEAD_LETTERS);
     }
 
     Instance start(String name, Function<Instance, Subscription> subscription) {
@@ -212,7 +213,7 @@ final class Stage {
     void publish(byte[] body) {
         var stranger = broker.connect();
         stranger.start();
-        stranger.publish(new OutgoingMessage("", QUEUE, MessageProperties.none(), body));
+        stranger.publish(new OutgoingMessage("", QUEUE, MessageProperties.none(), body), null, true);
     }
 
     /** Runs the simulation until the condition holds. */
@@ -250,7 +251,7 @@ final class Stage {
             this.name = name;
             this.subscription = subscription;
             this.further = further;
-            this.service = new Service(world, name, store, this);
+            this.service = new Service(world, name, StoreFixture.of(store), this);
         }
 
         @Override
@@ -260,7 +261,7 @@ final class Stage {
         }
 
         @Override
-        public Store adapt(Store own) {
+        public StoreParts adapt(StoreParts own) {
             return adapting.apply(own);
         }
 

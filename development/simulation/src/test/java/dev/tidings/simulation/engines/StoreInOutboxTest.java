@@ -14,8 +14,10 @@ import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.Schedule;
+import dev.tidings.simulation.PortStub;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.net.URI;
@@ -99,13 +101,13 @@ class StoreInOutboxTest {
     }
 
     private PublishStrategy strategy(Answer answer) {
-        var parts = store.outbox();
-        Outbox outbox = (transaction, messages) -> {
-            var unused = answer.get();
-        };
+        var parts = store.parts().outbox();
+        var outbox = PortStub.of(Outbox.class, parts.outbox(), (method, real) -> answer.get());
         return Relay.of(
-                        new OutboxParts(outbox, new Answering(answer), parts.lanes(), parts.records(), parts.signal()),
-                        InMemoryStore.create().outboxView(),
+                        ForwardingStore.withOutbox(
+                                store,
+                                new OutboxParts(
+                                        outbox, new Answering(answer), parts.lanes(), parts.records(), parts.signal())),
                         InMemoryBroker.create().connect(),
                         "one",
                         RelaySettings.DEFAULT,

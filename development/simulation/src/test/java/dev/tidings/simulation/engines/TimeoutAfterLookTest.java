@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Subscription;
 import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.saga.Saga;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.IsOpen;
 import dev.tidings.simulation.engines.Stage.Open;
-import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -59,7 +59,7 @@ class TimeoutAfterLookTest {
     }
 
     /** A look takes time, so the looks of several instances overlap. */
-    private static Store withSlowLooks(Store store, Supplier<Stage.Instance> instance) {
+    private static StoreParts withSlowLooks(StoreParts store, Supplier<Stage.Instance> instance) {
         InvocationHandler slow = (self, method, arguments) -> {
             if (method.getName().equals("timers")) instance.get().waits(ofMillis(2));
             return method.invoke(store.sagaStore(), arguments);

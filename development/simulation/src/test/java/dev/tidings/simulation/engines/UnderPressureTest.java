@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Tidings;
 import dev.tidings.internal.publish.Copy;
-import dev.tidings.internal.store.ReservingOutbox;
+import dev.tidings.internal.store.Outbox;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.simulation.PortStub;
 import dev.tidings.simulation.Reservations;
 import dev.tidings.simulation.engines.RelayStage.Sent;
@@ -15,7 +16,6 @@ import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.Instance;
 import dev.tidings.simulation.engines.Stage.Open;
 import dev.tidings.spi.PublishOutcome;
-import dev.tidings.spi.store.Store;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -117,8 +117,8 @@ class UnderPressureTest {
         return Copy.FIRST.marks(sent.properties());
     }
 
-    private Store withSlowInserts(Store store) {
-        return Reservations.with(store, PortStub.of(ReservingOutbox.class, Reservations.of(store), (method, real) -> {
+    private StoreParts withSlowInserts(StoreParts store) {
+        return Reservations.with(store, PortStub.of(Outbox.class, store.outbox().outbox(), (method, real) -> {
             if (List.of("add", "reserve").contains(method) && insertTakes.isPositive())
                 requireNonNull(instance).waits(insertTakes);
             return real.call();

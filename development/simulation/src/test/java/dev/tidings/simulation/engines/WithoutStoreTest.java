@@ -85,7 +85,8 @@ class WithoutStoreTest {
         var stranger = broker.connect();
         stranger.start();
 
-        stranger.publish(new OutgoingMessage("", Stage.QUEUE, MessageProperties.none(), "nothing".getBytes(UTF_8)));
+        stranger.publish(
+                new OutgoingMessage("", Stage.QUEUE, MessageProperties.none(), "nothing".getBytes(UTF_8)), null, true);
 
         await().until(() -> broker.waiting(Stage.QUEUE + ".dlq") == 1);
         awaitSettled();

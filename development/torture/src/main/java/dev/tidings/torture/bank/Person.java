@@ -42,8 +42,12 @@ public final class Person {
         config.setConnectionTimeout(3_000);
         config.setInitializationFailTimeout(-1);
         pool = new HikariDataSource(config);
-        deadLetters = bug.ofStore().apply(PostgresStore.of(pool, Consumer.ROLE)).deadLetters();
+        deadLetters = bug.ofStore()
+                .apply(PostgresStore.of(pool, Consumer.ROLE))
+                .parts()
+                .deadLetters();
         projections = PostgresStore.of(databases.producers().dataSource(), Producer.ROLE)
+                .parts()
                 .projections();
         thread = Thread.ofVirtual().name("person").start(this::look);
     }

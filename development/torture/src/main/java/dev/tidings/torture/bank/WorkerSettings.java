@@ -105,7 +105,7 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         return builder.source(SOURCE + role)
                 .broker(bug.ofBroker().apply(client(role, WorkerSettings::pool)))
                 .format(CloudEventsJson.format())
-                .transactions(bug.ofTransactions().apply(store.transactions()))
+                .transactions(bug.ofTransactions().apply(store.parts().transactions()))
                 .store(bug.ofStore().apply(store));
     }
 }

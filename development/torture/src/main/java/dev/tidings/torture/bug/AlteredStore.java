@@ -9,7 +9,7 @@ import dev.tidings.internal.store.Returns;
 import dev.tidings.internal.store.Unhandled;
 import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.util.function.UnaryOperator;
 
 /** A store with some parts replaced. */
@@ -29,7 +29,11 @@ final class AlteredStore extends ForwardingStore {
     }
 
     static AlteredStore of(Store store) {
-        return new AlteredStore(store, store.outbox(), store.inbox(), store.unhandled());
+        return new AlteredStore(
+                store,
+                store.parts().outbox(),
+                store.parts().inbox(),
+                store.parts().unhandled());
     }
 
     AlteredStore inbox(UnaryOperator<Inbox> change) {

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 
 /** A store that hides what the service was, so that Tidings notices no change. */
 public final class HiddenRecord extends ForwardingStore {

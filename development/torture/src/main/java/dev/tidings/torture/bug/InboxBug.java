@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.postgresql.PGConnection;
 
@@ -131,7 +132,7 @@ final class InboxBug {
     private static void remember(Transactions transactions, Inbox inbox, List<?> sought) throws Exception {
         for (var each : sought)
             if (each instanceof Inbox.Sought(var key, var subject))
-                transactions.call(connection -> inbox.add(connection.get(), List.of(key)));
+                transactions.call(connection -> inbox.add(connection.get(), List.of(key), Map.of()));
     }
 
     private static DefectPatch keys(UnaryOperator<InboxKey> change) {

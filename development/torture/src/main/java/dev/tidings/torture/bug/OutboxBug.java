@@ -134,9 +134,7 @@ final class OutboxBug {
             SeededBug.of("lease-never-renewed", "a relay believes in leases that have ended", "H12", "", () -> {
                 Map<Integer, Long> believed = new ConcurrentHashMap<>();
                 return DefectPatch.store(store -> store.lanes(method(
-                                Lanes.class,
-                                "renew",
-                                (arguments, right) -> new Lanes.Share(new Lanes.Renewal(believed, 1), Lane.COUNT)))
+                                Lanes.class, "renew", (arguments, right) -> new Lanes.Renewal(believed, 1, Lane.COUNT)))
                         .lanes(method(Lanes.class, "take", (arguments, right) -> {
                             var taken = (Map<?, ?>) requireNonNull(right.call(arguments));
                             taken.forEach((lane, epoch) -> believed.put((Integer) lane, (Long) epoch));

@@ -1,7 +1,5 @@
 package dev.tidings.torture.change;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.operations.Service;
@@ -45,7 +43,7 @@ final class Operator {
     Operator(String name, DataSource database, Broker broker) throws SQLException {
         PostgresStore.of(database, name).migrate();
         service = new Service(name, database, name);
-        admin = requireNonNull(broker.adapterPort(QueueAdmin.class));
+        admin = broker.admin().queues();
         leftovers = new Leftovers(service, unused -> new QueueSession(broker.system(), List.of(admin), () -> {}));
         service.update(
                 "create table {schema}.effect (id serial, number int, handler text, at timestamptz default clock_timestamp())");

@@ -31,6 +31,7 @@ record LongPause() implements BankFault {
     public ActiveFault strike(World world, RandomGenerator random) throws Exception {
         var queue = Queues.BOOKING;
         var pauses = PostgresStore.of(world.databases().consumers().dataSource(), Consumer.ROLE)
+                .parts()
                 .pauses();
         pauses.pause(queue.queue(), kind());
         Thread.sleep(UNTIL_ALL_HAVE_PAUSED);

@@ -162,7 +162,7 @@ final class OrderRun implements AutoCloseable {
         config.setDataSource(database.dataSource());
         config.setMaximumPoolSize(2);
         try (var pool = new HikariDataSource(config)) {
-            var sagas = PostgresStore.of(pool, Shop.ORDERS + "_tidings").sagas();
+            var sagas = PostgresStore.of(pool, Shop.ORDERS + "_tidings").parts().sagas();
             for (var each : stuck) sagas.request(each, SagaRequest.RESUME, "the gateway takes refunds again");
         }
     }

@@ -4,7 +4,6 @@ import dev.tidings.BrokerStatus;
 import dev.tidings.ConfigurationException;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.store.ArchiveRecords;
 import dev.tidings.internal.store.ArchiveSettings;
 import dev.tidings.internal.text.LogText;
@@ -83,11 +82,11 @@ public final class ArchiveKeeper implements Chore {
     }
 
     private void locate(List<ArchiveRecords.Queue> states) {
-        var routing = Port.ROUTING.in(queues.broker());
+        var routing = queues.broker().admin().routing();
         var binds = new HashMap<String, Boolean>();
-        if (routing != null) for (var each : states) binds.put(each.name(), routing.binds(each.name()));
+        for (var each : states) binds.put(each.name(), routing.binds(each.name()));
         boolean isConnected = queues.broker().status() instanceof BrokerStatus.Connected;
-        records.locate(routing != null && isConnected ? routing.identity() : null, binds);
+        records.locate(isConnected ? routing.identity() : null, binds);
     }
 
     @Override

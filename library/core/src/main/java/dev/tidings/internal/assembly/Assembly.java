@@ -23,11 +23,11 @@ import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.monitoring.ObservedBroker;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.personal.KeyedFormat;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.Requests;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.store.PersonalKeys;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.subscription.ExchangePast;
 import dev.tidings.internal.subscription.Inheritance;
 import dev.tidings.internal.transaction.Messaging;
@@ -42,7 +42,6 @@ import dev.tidings.spi.Topology;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.TidingsListener;
-import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -113,8 +112,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
         this.types = blueprint.application().allTypes();
         this.broker = ObservedBroker.of(ports.broker(), listeners, environment);
         blueprint.application().requireTypesFit(ports.format(), types);
-        var declaredTypes = Port.DECLARED_TYPES.in(broker);
-        if (declaredTypes != null) declaredTypes.declare(types);
+        broker.admin().types().declare(types);
         this.format = KeyedFormat.of(ports.format(), keys, blueprint.settings().masterKeys(), types);
         var interception = blueprint.observers().interception().with(tracing, transactions);
         this.messaging = Messaging.of(source, broker, format, types, tracing, interception, environment);
@@ -127,7 +125,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
      * @param what a plural, for the message
      * @throws ConfigurationException without a store
      */
-    public abstract Store storeFor(String what);
+    public abstract StoreParts storeFor(String what);
 
     public boolean hasStore() {
         return this instanceof WithStore;
@@ -166,7 +164,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
 
     /** @param ofStore further troubles of the setup */
     Lookout.Work workOf(Consumers consumers, RecurringEngine recurring, Supplier<List<Trouble>> ofStore) {
-        var declaredTypes = Port.DECLARED_TYPES.in(broker);
+
         return new Lookout.Work(
                 consumers.topology().queues(),
                 consumers::states,
@@ -175,7 +173,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
                 recurring::failures,
                 () -> {
                     var all = new ArrayList<>(ofStore.get());
-                    if (declaredTypes != null) all.addAll(declaredTypes.contradictions());
+                    all.addAll(broker.admin().types().contradictions());
                     all.addAll(format.formatTroubles());
                     all.addAll(consumers.troubles());
                     for (var queue : watch.committingEarly())

@@ -9,6 +9,7 @@ import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.saga.SagaEngine;
 import dev.tidings.internal.store.ArchiveSettings;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Broker;
@@ -20,7 +21,6 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.TidingsListener;
-import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public record Blueprint(Ports ports, Application application, Observers observer
     public record Ports(
             Broker broker,
             MessageFormat format,
-            @Nullable Store store,
+            @Nullable StoreParts store,
             @Nullable Transactions transactions,
             Environment environment) {}
 

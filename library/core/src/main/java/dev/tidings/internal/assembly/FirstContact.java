@@ -4,13 +4,12 @@ import dev.tidings.BrokerRefusalException;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.change.ChangeWatch;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.Topology;
-import dev.tidings.spi.store.Store;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +31,7 @@ final class FirstContact {
         this.environment = environment;
     }
 
-    void verify(Store store, KeyedFormat format) {
+    void verify(StoreParts store, KeyedFormat format) {
         try {
             store.verify();
             format.verify();
@@ -46,10 +45,8 @@ final class FirstContact {
         return isDatabaseUp;
     }
 
-    /** @param changes null if the store has no record of the service */
-    void connect(Broker broker, Topology topology, @Nullable ChangeWatch changes) {
-        if (changes == null) connect(broker, topology);
-        else changes.start(isDatabaseUp, topology, part -> connect(broker, part));
+    void connect(Broker broker, Topology topology, ChangeWatch changes) {
+        changes.start(isDatabaseUp, topology, part -> connect(broker, part));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the first future has the result

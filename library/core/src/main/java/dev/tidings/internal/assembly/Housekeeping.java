@@ -23,28 +23,21 @@ import dev.tidings.internal.description.TrendReporter;
 import dev.tidings.internal.monitoring.QueueAges;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.outbox.Relay;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.RetentionKeeper;
 import dev.tidings.internal.route.RouteKeeper;
 import dev.tidings.internal.sharing.SharedQueueWatch;
-import dev.tidings.internal.subscription.QueueSubscription;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.trouble.Lookout;
-import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.internal.trouble.TroubleNotes;
-import dev.tidings.spi.store.Store;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /** The periodic jobs of an instance with a store: they record it, watch it and clean up after it. Thread-safe. */
 final class Housekeeping {
 
     private final Assembly instance;
-    private final Store store;
+    private final StoreParts store;
     private final List<Subscription> subscriptions;
     private final Parts parts;
     final ServiceDescription description;
@@ -52,12 +45,12 @@ final class Housekeeping {
     final Lookout lookout;
     final IdentityWatch identities;
     private final TopologyWatch topology;
+    private final SharedQueueWatch sharing;
 
-    // A store of another maker may lack what these need.
-    private final @Nullable ServiceRecorder recorder;
-    private final @Nullable TrendReporter trends;
-    final @Nullable ChangeWatch changes;
-    private final @Nullable ArchiveKeeper archive;
+    private final ServiceRecorder recorder;
+    private final TrendReporter trends;
+    final ChangeWatch changes;
+    private final ArchiveKeeper archive;
 
     /** The parts that the jobs look after. */
     record Parts(
@@ -69,34 +62,36 @@ final class Housekeeping {
             Archiving archiving,
             Forwarders forwarders) {}
 
-    Housekeeping(Assembly instance, Store store, String name, List<Subscription> subscriptions, Parts parts) {
+    Housekeeping(Assembly instance, StoreParts store, String name, List<Subscription> subscriptions, Parts parts) {
         this.instance = instance;
         this.store = store;
         this.subscriptions = subscriptions;
         this.parts = parts;
         this.description = instance.descriptionOf(subscriptions);
         this.housekeeper = new Housekeeper(instance.environment);
-        this.topology =
-                new TopologyWatch(instance.broker, Port.TOPOLOGY.in(store.serviceRecords()), instance.environment);
+        this.topology = new TopologyWatch(instance.broker, store.topology(), instance.environment);
         topology.addTo(housekeeper, instance.source);
-        this.identities = new IdentityWatch(Port.TIMED_INBOX.in(store.inbox()));
+        this.identities = new IdentityWatch(store.inbox());
         identities.addTo(housekeeper);
-        var changes = newChanges(name);
-        this.changes = changes;
-        this.recorder = newRecorder(queue -> changes == null || changes.isSettled(queue));
-        this.trends = recorder == null ? null : newTrends(name);
-        if (changes != null) housekeeper.add("changes", changes);
-        var sharing = SharedQueueWatch.of(instance.broker, store, name, instance.source, subscriptions);
-        if (sharing != null) housekeeper.add("readers", sharing);
-        var ignored = changes == null ? ignoredMoves() : List.<Trouble>of();
-        var work = instance.workOf(parts.consumers(), parts.recurring(), () -> troublesWith(ignored, sharing));
+        this.changes = newChanges(name);
+        this.recorder = new ServiceRecorder(
+                store.serviceRecords(),
+                instance.source,
+                description,
+                instance.messaging.published(),
+                changes::isSettled,
+                instance.environment);
+        this.trends = newTrends(name);
+        housekeeper.add("changes", changes);
+        this.sharing = SharedQueueWatch.of(instance.broker, store.troubles(), name, instance.source, subscriptions);
+        housekeeper.add("readers", sharing);
+        var work = instance.workOf(parts.consumers(), parts.recurring(), this::troubles);
         this.lookout = new Lookout(instance.broker, store, work, instance.environment);
         addChores();
-        if (recorder != null) instance.messaging.published().whenNew(housekeeper.add("description", recorder));
-        if (trends != null) housekeeper.add("trends", trends);
-        Predicate<String> isSettled = queue -> changes != null && changes.isSettled(queue);
+        instance.messaging.published().whenNew(housekeeper.add("description", recorder));
+        housekeeper.add("trends", trends);
         var queues = new QueueProgress(
-                subscriptions, instance.broker, parts.consumers()::states, isSettled, instance.environment);
+                subscriptions, instance.broker, parts.consumers()::states, changes::isSettled, instance.environment);
         this.archive = parts.archiving().addChoresTo(housekeeper, name, queues);
     }
 
@@ -105,24 +100,23 @@ final class Housekeeping {
     }
 
     void requireStableIds() {
-        if (archive != null && instance.contact.isDatabaseUp()) archive.requireStableIds();
+        if (instance.contact.isDatabaseUp()) archive.requireStableIds();
     }
 
     void reportArchive() {
-        if (archive != null && instance.contact.isDatabaseUp()) archive.start();
+        if (instance.contact.isDatabaseUp()) archive.start();
     }
 
     void startTrends() {
-        if (trends != null) trends.start(instance.contact.isDatabaseUp());
+        trends.start(instance.contact.isDatabaseUp());
     }
 
     void startRecorder() {
-        if (recorder != null) recorder.start(instance.contact.isDatabaseUp());
+        recorder.start(instance.contact.isDatabaseUp());
     }
 
-    private @Nullable ChangeWatch newChanges(String name) {
-        var records = Port.CHANGES.in(store.serviceRecords());
-        if (records == null) return null;
+    private ChangeWatch newChanges(String name) {
+
         var broker = instance.broker;
         var declared = Declaration.of(instance.source, broker.system(), subscriptions, description.queues());
         var parking = new Parking(
@@ -130,7 +124,7 @@ final class Housekeeping {
                 instance.format,
                 instance.blueprint.settings().limits());
         return new ChangeWatch(
-                new OwnRecord(records, name, declared),
+                new OwnRecord(store.changes(), name, declared),
                 parts.exchanges(),
                 new ChangeWatch.Parts(
                         broker,
@@ -141,16 +135,8 @@ final class Housekeeping {
                         instance.environment));
     }
 
-    private @Nullable ServiceRecorder newRecorder(Predicate<String> isSettled) {
-        var records = store.serviceRecords();
-        if (records == null) return null;
-        return new ServiceRecorder(
-                records, instance.source, description, instance.messaging.published(), isSettled, instance.environment);
-    }
+    private TrendReporter newTrends(String name) {
 
-    private @Nullable TrendReporter newTrends(String name) {
-        var records = store.trends();
-        if (records == null) return null;
         var queues = subscriptions.stream()
                 .map(Subscription::queue)
                 .distinct()
@@ -158,37 +144,20 @@ final class Housekeeping {
                 .toList();
         var ages = new QueueAges(instance.broker, parts.consumers()::states, instance.environment);
         return new TrendReporter(
-                records,
+                store.trends(),
                 ThisInstance.named(name, instance.source, queues),
                 instance.counts,
                 ages::now,
                 instance.environment::nanoTime);
     }
 
-    /** A broker that cannot move either is mostly that of a test, so it gets only the warning. */
-    private List<Trouble> ignoredMoves() {
-        var all = new ArrayList<Trouble>();
-        for (var each : subscriptions) {
-            var formerly = QueueSubscription.from(each).identity().formerly();
-            if (formerly == null || formerly.isEmpty()) continue;
-            var text =
-                    "formerly has no effect, so the messages of " + formerly + " can stay behind or take effect twice."
-                            + " This store cannot record a move. A wrapper of a store must return serviceRecords() unchanged.";
-            LoggerFactory.getLogger(Subscription.class).warn("queue={}: {}", each.queue(), text);
-            all.add(TroubleKind.RISKY_SETUP.at(each.queue(), 1, text));
-        }
-        return Port.QUEUE_ADMIN.in(instance.broker) == null ? List.of() : all;
-    }
-
-    private List<Trouble> troublesWith(List<Trouble> lasting, @Nullable SharedQueueWatch sharing) {
-        var all = new ArrayList<>(lasting);
-        all.addAll(topology.troubles());
+    private List<Trouble> troubles() {
+        var all = new ArrayList<>(topology.troubles());
         all.addAll(identities.troubles());
         all.addAll(parts.forwarders().troubles());
-        if (changes != null) all.addAll(changes.troubles());
-        if (sharing != null) all.addAll(sharing.troubles());
-        if (changes != null && !instance.messaging.published().all().isEmpty())
-            all.addAll(changes.troublesOfPublisher());
+        all.addAll(changes.troubles());
+        all.addAll(sharing.troubles());
+        if (!instance.messaging.published().all().isEmpty()) all.addAll(changes.troublesOfPublisher());
         return all;
     }
 
@@ -212,7 +181,8 @@ final class Housekeeping {
                         instance.watch,
                         parts.relay()::lanes,
                         lookout::all,
-                        changes == null ? Set::of : changes::formerQueues));
+                        changes::formerQueues));
+
         housekeeper.add("troubles", new TroubleNotes(store.troubles(), instance.source, lookout::own, environment));
         var contracts = instance.blueprint.observers().contracts();
         var format = instance.blueprint.ports().format();
@@ -222,6 +192,6 @@ final class Housekeeping {
                     new ContractAnnouncer(
                             store.announcements(), instance.source, subscriptions, contracts, format, environment));
         var age = instance.blueprint.settings().retention();
-        if (age != null) housekeeper.add("retention", new RetentionKeeper(store, age, housekeeper));
+        if (age != null) housekeeper.add("retention", new RetentionKeeper(store.retention(), age, housekeeper));
     }
 }

@@ -38,12 +38,6 @@ final class StartSummary {
         if (!unhandled.isEmpty()) log.info("types without a handler here: {}", some(unhandled));
     }
 
-    static void logGaps(List<String> gaps) {
-        if (!gaps.isEmpty())
-            log.info(
-                    "the adapters lack internal ports, so this service has to do without: {}", String.join("; ", gaps));
-    }
-
     private static String nameOf(Binding binding) {
         return binding.type().isEmpty() ? binding.routingKey() + " on " + binding.exchange() : binding.type();
     }

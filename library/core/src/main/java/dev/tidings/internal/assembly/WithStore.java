@@ -14,7 +14,6 @@ import dev.tidings.internal.background.DueWatch;
 import dev.tidings.internal.bridge.Acceptor;
 import dev.tidings.internal.bridge.BridgeNotes;
 import dev.tidings.internal.bridge.Forwarders;
-import dev.tidings.internal.broker.HostedService;
 import dev.tidings.internal.change.AddedExchanges;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.intake.InboxMemory;
@@ -22,14 +21,13 @@ import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.monitoring.HistoryRecorder;
 import dev.tidings.internal.outbox.Relay;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.saga.SagaEngine;
 import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Topology;
-import dev.tidings.spi.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +42,7 @@ final class WithStore extends Assembly {
     /** Enough for the confirms of the last batch. */
     private static final Duration RELAY_CLOSES_WITHIN = Duration.ofSeconds(6);
 
-    private final Store store;
+    private final StoreParts store;
     private final Archiving archiving;
     private final Relay relay;
     private final UnitOfWork unitOfWork;
@@ -53,17 +51,17 @@ final class WithStore extends Assembly {
     private final Acceptor acceptor;
     private final Engines engines;
 
-    WithStore(Blueprint blueprint, Store store) {
+    WithStore(Blueprint blueprint, StoreParts store) {
         this(blueprint, store, historyOf(blueprint, store));
     }
 
-    private WithStore(Blueprint blueprint, Store store, List<HistoryRecorder> history) {
+    private WithStore(Blueprint blueprint, StoreParts store, List<HistoryRecorder> history) {
         super(blueprint, store::transactions, history, store.personalKeys());
         var settings = blueprint.settings();
         this.store = store;
         this.archiving = new Archiving(blueprint, store, types, messaging);
         var name = newName();
-        this.relay = Relay.of(store.outbox(), store.outboxView(), broker, name, settings.relay(), environment);
+        this.relay = Relay.of(store, broker, name, settings.relay(), environment);
         var strategy = relay.publishStrategy();
         this.unitOfWork = messaging.unitOfWork(transactions, strategy, store);
         this.memory = InboxMemory.of(new LinkedInbox(store.inbox()), settings.inboxRetention(), broker, environment);
@@ -74,8 +72,8 @@ final class WithStore extends Assembly {
         var subscriptions = subscriptionsWith(sagas == null ? List.of() : sagas.subscriptions()).stream()
                 .map(forwarders::resolve)
                 .toList();
-        var notes = Port.NOTES.in(store.serviceRecords());
-        HostedService.introduce(broker, true, notes, subscriptions);
+        var notes = store.notes();
+        broker.admin().host().serve(HostedQueues.of(notes, subscriptions));
         var exchanges = new AddedExchanges(notes, subscriptions);
         var consumers =
                 new Consumers(subscriptions, partsOfConsumers(unitOfWork, exchanges), storePartsOfConsumers(sagas));
@@ -106,7 +104,7 @@ final class WithStore extends Assembly {
         parts.add(Part.startedBy(projections::start)
                 .at(STOP_LOOPS, projections::stop)
                 .waitingAt(AWAIT_HANDLERS, left -> projections.close(left.get())));
-        parts.add(Part.startedBy(() -> StartSummary.logGaps(Port.gapsOf(broker, store, sagas != null))));
+
         var lifecycle = lifecycleOf(parts, housekeeping.description);
         this.engines =
                 new Engines(strategy, unitOfWork, requests, recurring, consumers, housekeeping.lookout, lifecycle);
@@ -138,7 +136,7 @@ final class WithStore extends Assembly {
     }
 
     /** Returns one recorder, or none. */
-    private static List<HistoryRecorder> historyOf(Blueprint blueprint, Store store) {
+    private static List<HistoryRecorder> historyOf(Blueprint blueprint, StoreParts store) {
         var ports = blueprint.ports();
         return blueprint.observers().recordHistory()
                 ? List.of(new HistoryRecorder(store.history(), ports.format(), ports.environment()))
@@ -153,7 +151,7 @@ final class WithStore extends Assembly {
 
     private Acceptor newAcceptor(
             List<Subscription> subscriptions, Consumers consumers, Housekeeping housekeeping, Forwarders forwarders) {
-        var notes = new BridgeNotes(Port.NOTES.in(store.serviceRecords()), subscriptions, environment);
+        var notes = new BridgeNotes(store.notes(), subscriptions, environment);
         notes.addTo(housekeeping.housekeeper);
         var alone = messaging.unitOfWork(store.transactions(), relay.publishStrategy());
         var limits = blueprint.settings().limits();
@@ -172,7 +170,7 @@ final class WithStore extends Assembly {
                         store.sagaWaits(),
                         store.sagas(),
                         types,
-                        new Horizon(store, environment),
+                        new Horizon(store.retention(), environment),
                         format,
                         unitOfWork,
                         source,
@@ -183,9 +181,9 @@ final class WithStore extends Assembly {
                         environment));
     }
 
-    private Consumers.StoreParts storePartsOfConsumers(@Nullable SagaEngine sagas) {
-        var answers = new Horizon(store, environment).guard(store.answers());
-        return new Consumers.StoreParts(
+    private Consumers.StorePorts storePartsOfConsumers(@Nullable SagaEngine sagas) {
+        var answers = new Horizon(store.retention(), environment).guard(store.answers());
+        return new Consumers.StorePorts(
                 memory,
                 store.unhandled(),
                 answers,
@@ -200,7 +198,7 @@ final class WithStore extends Assembly {
     }
 
     @Override
-    public Store storeFor(String what) {
+    public StoreParts storeFor(String what) {
         return store;
     }
 

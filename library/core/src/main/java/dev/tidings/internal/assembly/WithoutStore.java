@@ -6,7 +6,6 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.bridge.Acceptor;
-import dev.tidings.internal.broker.HostedService;
 import dev.tidings.internal.change.AddedExchanges;
 import dev.tidings.internal.change.TopologyWatch;
 import dev.tidings.internal.consumer.Consumers;
@@ -14,10 +13,10 @@ import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.route.RouteKeeper;
 import dev.tidings.internal.route.RouteWatch;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.text.Advice;
 import dev.tidings.internal.trouble.Lookout;
 import dev.tidings.spi.Transactions;
-import dev.tidings.spi.store.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +42,7 @@ final class WithoutStore extends Assembly {
         var requests = messaging.requests(broker, format, transactions, environment);
         var recurring = new RecurringEngine(blueprint.application().recurring(), null, partsOfTicks(unitOfWork));
         var subscriptions = subscriptionsWith(List.of());
-        HostedService.introduce(broker, false, null, subscriptions);
+        broker.admin().host().serve(HostedQueues.of(null, subscriptions));
         var consumers = new Consumers(
                 subscriptions, partsOfConsumers(unitOfWork, new AddedExchanges(null, subscriptions)), null);
         var losses = new TopologyWatch(broker, null, environment);
@@ -77,7 +76,7 @@ final class WithoutStore extends Assembly {
     }
 
     @Override
-    public Store storeFor(String what) {
+    public StoreParts storeFor(String what) {
         throw needsStore(what + " need");
     }
 

@@ -38,7 +38,7 @@ public final class BridgeNotes implements Chore {
     private static final Duration AFTER_OUTAGE = Duration.ofSeconds(10);
     private static final Duration SHOWN_FOR = Duration.ofDays(7);
 
-    private final @Nullable BrokerNotes notes;
+    private final BrokerNotes notes;
     private final Environment environment;
     private final Map<String, String> forwarding = new HashMap<>();
     private final Map<String, String> accepting = new ConcurrentHashMap<>();
@@ -46,8 +46,7 @@ public final class BridgeNotes implements Chore {
     private volatile Runnable whenNew = () -> {};
     private boolean hasWarned;
 
-    /** @param notes null if the store keeps none */
-    public BridgeNotes(@Nullable BrokerNotes notes, List<Subscription> subscriptions, Environment environment) {
+    public BridgeNotes(BrokerNotes notes, List<Subscription> subscriptions, Environment environment) {
         this.notes = notes;
         this.environment = environment;
         for (var each : subscriptions)
@@ -62,7 +61,7 @@ public final class BridgeNotes implements Chore {
     }
 
     public void addTo(Housekeeper housekeeper) {
-        if (notes != null) whenNew = housekeeper.add("bridge", this);
+        whenNew = housekeeper.add("bridge", this);
     }
 
     void accepted(String queue, String source) {
@@ -77,7 +76,7 @@ public final class BridgeNotes implements Chore {
         var accepted = Map.copyOf(accepting);
         var values = new HashMap<>(forwarding);
         values.putAll(accepted);
-        if (notes == null || values.isEmpty()) return RENEWAL;
+        if (values.isEmpty()) return RENEWAL;
         values.replaceAll((key, otherSide) -> environment.now() + " " + otherSide);
         try {
             notes.write(values, Set.of());

@@ -5,8 +5,8 @@ import dev.tidings.Trouble;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
 import dev.tidings.internal.background.Housekeeper;
+import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.InboxKey;
-import dev.tidings.internal.store.TimedInbox;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.DatabaseOutage;
@@ -18,7 +18,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +36,7 @@ public final class IdentityWatch implements Chore {
     private static final Duration AT_REST = Duration.ofHours(1);
     private static final int SAMPLE = 200;
 
-    private final @Nullable TimedInbox inbox;
+    private final Inbox inbox;
     private final BlockingQueue<InboxKey> sample = new ArrayBlockingQueue<>(SAMPLE);
     private final List<InboxKey> due = new ArrayList<>();
     private final AtomicBoolean isResting = new AtomicBoolean(true);
@@ -45,13 +44,12 @@ public final class IdentityWatch implements Chore {
     private final Map<String, Trouble> repeatedIds = new ConcurrentHashMap<>();
     private volatile Runnable wake = () -> {};
 
-    /** @param inbox null if the store cannot tell */
-    public IdentityWatch(@Nullable TimedInbox inbox) {
+    public IdentityWatch(Inbox inbox) {
         this.inbox = inbox;
     }
 
     public void addTo(Housekeeper housekeeper) {
-        if (inbox != null) wake = housekeeper.add("accepted ids", this);
+        wake = housekeeper.add("accepted ids", this);
     }
 
     void acceptedWithoutTime(String queue, String source) {
@@ -73,7 +71,7 @@ public final class IdentityWatch implements Chore {
     @Override
     public Duration run() {
         try {
-            if (inbox != null && !due.isEmpty())
+            if (!due.isEmpty())
                 DatabaseOutage.ask(() -> inbox.knownFromAnotherTime(due, REPEATED_SEND))
                         .forEach(this::reportRepeated);
         } catch (UnavailableException e) { // other parts report the outage

@@ -7,7 +7,6 @@ import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.broker.HostedService;
 import dev.tidings.internal.broker.TopologyRecords;
 import dev.tidings.internal.change.TopologyWatch;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -20,6 +19,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,10 +65,9 @@ final class OtherBrokers {
     }
 
     private Map<String, CountDownLatch> start(Broker broker) {
-        var declared = Port.DECLARED_TYPES.in(broker);
-        if (declared != null) declared.declare(types);
-        HostedService.introduce(broker, true, null, List.of());
-        var known = Port.KNOWN_TOPOLOGY.in(broker);
+        broker.admin().types().declare(types);
+        broker.admin().host().serve(new HostedService(null, Set.of(), Set.of(), Set.of(), true));
+        var known = broker.admin().knownTopology();
         if (known != null) {
             known.begin(TopologyWatch.markerOf(source), () -> {});
             known.remember(TopologyRecords.Past.NONE);
@@ -81,7 +80,7 @@ final class OtherBrokers {
     void awaitExchange(Broker broker, String exchange) throws InterruptedException {
         if (!environment.await(declare(broker, exchange), DECLARES_WITHIN))
             throw new UnavailableException("no connection to " + broker.system() + ": " + broker.status());
-        var known = Port.KNOWN_TOPOLOGY.in(broker);
+        var known = broker.admin().knownTopology();
         if (known != null && known.isHolding())
             throw new UnavailableException(
                     broker.system() + " may have lost its data, so its subscribers get time to bind their queues");

@@ -1,10 +1,24 @@
 package dev.tidings.internal.broker;
 
 /**
- * The port of a broker that may give a first copy to a consumer in this process before it stores
- * it. Its verdict then comes a little later, and says that the message is acknowledged or stored.
+ * The delivery of a first copy to a consumer in this process, before the broker stores it. The verdict then comes a
+ * little later, and says that the message is acknowledged or stored.
  */
 public interface LocalDelivery {
+
+    /** For a broker that stores each message first. */
+    LocalDelivery NEVER = new LocalDelivery() {
+        @Override
+        public boolean isPossible() {
+            return false;
+        }
+
+        @Override
+        public void confirmNow() {}
+    };
+
+    /** Returns whether a message may have been handled although the broker has never had it. */
+    boolean isPossible();
 
     /** Stores what is open, because somebody waits for a verdict. Returns at once. */
     void confirmNow();

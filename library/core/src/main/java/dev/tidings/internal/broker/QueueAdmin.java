@@ -29,6 +29,9 @@ public interface QueueAdmin {
         return depth != null && (depth.waiting() > 0 || depth.consumers() > 0);
     }
 
+    /** @throws dev.tidings.ConfigurationException if the broker cannot change its queues */
+    default void requireMoves() {}
+
     /** Returns whether queues are positions in a shared log, so that waiting messages come and go with their binding. */
     boolean movesBacklog();
 

@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 /** What a broker knows of the way of events, beyond its verdicts. Thread-safe. */
 public interface Routing {
 
+    /** For a broker whose verdicts say all that it knows. */
+    Routing BY_VERDICT = new Routing() {};
+
     enum Reach {
         QUEUE,
         NO_QUEUE,

@@ -55,6 +55,7 @@ public final class AddedExchanges implements ExchangePast {
         }
     }
 
+    /** @param notes null without a store */
     public AddedExchanges(@Nullable BrokerNotes notes, List<Subscription> subscriptions) {
         this.notes = notes;
         for (var subscription : subscriptions) {

@@ -4,13 +4,11 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
 import dev.tidings.TidingsException;
 import dev.tidings.internal.broker.QueueAdmin;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.QueueDepth;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.slf4j.Logger;
@@ -23,26 +21,23 @@ final class FormerQueues {
     /** RabbitMQ logs an error for each question about a missing queue. */
     private static final Duration MISSING_FOR = Duration.ofMinutes(10);
 
-    private final Broker broker;
+    private final QueueAdmin queues;
     private final Environment environment;
     private final Map<String, Long> missingSince = new HashMap<>();
 
     FormerQueues(Broker broker, Environment environment) {
-        this.broker = broker;
+        this.queues = broker.admin().queues();
         this.environment = environment;
     }
 
     /** @throws ConfigurationException if the broker cannot change its queues */
     QueueAdmin admin() {
-        var admin = Port.QUEUE_ADMIN.in(broker);
-        if (admin != null) return admin;
-        throw new ConfigurationException("This broker cannot move work between queues. If it wraps a broker of Tidings,"
-                + " forward Broker.adapterPort. Otherwise keep the names of the queues.");
+        queues.requireMoves();
+        return queues;
     }
 
     boolean movesBacklog() {
-        var admin = Port.QUEUE_ADMIN.in(broker);
-        return admin != null && admin.movesBacklog();
+        return queues.movesBacklog();
     }
 
     boolean hasConsumers(String queue) {
@@ -61,9 +56,9 @@ final class FormerQueues {
      * @throws ConfigurationException if it has work, which nothing would continue
      */
     void requireUnused(String queue) {
-        var admin = Port.QUEUE_ADMIN.in(broker);
+
         try {
-            if (admin == null || !admin.isInUse(queue)) {
+            if (!queues.isInUse(queue)) {
                 log.info("nothing to continue, formerly={}; this store has not recorded the queue", queue);
                 return;
             }
@@ -83,9 +78,9 @@ final class FormerQueues {
         missingSince.values().removeIf(since -> now - since > MISSING_FOR.toNanos());
         if (missingSince.containsKey(queue)) return false;
         try {
-            var admin = Port.QUEUE_ADMIN.in(broker);
-            var depth = admin == null ? broker.depths(List.of(queue)).get(queue) : admin.depthOf(queue);
-            if (depth == null && admin != null) missingSince.put(queue, now);
+
+            var depth = queues.depthOf(queue);
+            if (depth == null) missingSince.put(queue, now);
             return depth != null && depth.waiting() > 0;
         } catch (TidingsException e) {
             log.debug("depth unknown, queue={}: {}", queue, e.getMessage());

@@ -12,7 +12,6 @@ import dev.tidings.internal.broker.KnownTopology;
 import dev.tidings.internal.broker.KnownTopology.Kind;
 import dev.tidings.internal.broker.KnownTopology.Part;
 import dev.tidings.internal.broker.TopologyRecords;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.trouble.LostTopology;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -51,7 +50,7 @@ public final class TopologyWatch implements Chore {
     /** @param records null if no store keeps them. A loss is then reported until the instance stops */
     public TopologyWatch(Broker broker, @Nullable TopologyRecords records, Environment environment) {
         this.broker = broker;
-        this.known = Port.KNOWN_TOPOLOGY.in(broker);
+        this.known = broker.admin().knownTopology();
         this.records = records;
         this.hasStore = records != null;
         this.environment = environment;
@@ -129,8 +128,7 @@ public final class TopologyWatch implements Chore {
     }
 
     private void locate(TopologyRecords store, Instant now) {
-        var routing = Port.ROUTING.in(broker);
-        var identity = routing == null ? null : routing.identity();
+        var identity = broker.admin().routing().identity();
         if (identity != null) store.locate(broker.system(), identity.name(), now);
     }
 

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerFactory {
 
     private final Consumers.Parts parts;
-    private final Consumers.@Nullable StoreParts store;
+    private final Consumers.@Nullable StorePorts store;
     private final IsolationGate isolation;
     final ConnectionLimiter limiter;
     // Of the consumers that were built so far.
@@ -75,7 +75,7 @@ final class ConsumerFactory {
             Destination destination,
             RetryingSink failures) {}
 
-    ConsumerFactory(Consumers.Parts parts, Consumers.@Nullable StoreParts store) {
+    ConsumerFactory(Consumers.Parts parts, Consumers.@Nullable StorePorts store) {
         this.parts = parts;
         this.store = store;
         this.isolation = new IsolationGate(parts.environment());
@@ -138,7 +138,7 @@ final class ConsumerFactory {
 
     private Setup withStore(
             QueueSubscription subscription,
-            Consumers.StoreParts store,
+            Consumers.StorePorts store,
             MessageReader reader,
             FairQueue<InboundMessage> waiting,
             Gates gates) {

@@ -64,7 +64,7 @@ public final class Consumers {
     private final Map<String, MessageReader> readers;
     private final List<PeerSubjects> peerSubjects;
     private final ConnectionLimiter limiter;
-    private final @Nullable StoreParts store;
+    private final @Nullable StorePorts store;
     private final @Nullable PauseWatch pauses;
 
     /** Parts that all consumers share. */
@@ -87,16 +87,16 @@ public final class Consumers {
      * @param recurrences null if the store has none
      * @param ownKinds takes the name and the usual deduplication of a queue that Tidings has declared for itself
      */
-    public record StoreParts(
+    public record StorePorts(
             InboxMemory memory,
             Unhandled unhandled,
             Answers answers,
             Pauses pauses,
-            @Nullable Recurrences recurrences,
+            Recurrences recurrences,
             BiFunction<String, Deduplication, QueueKind> ownKinds) {}
 
     /** @throws ConfigurationException if a type cannot be read, or if a subscription needs a store and there is none */
-    public Consumers(Collection<? extends Subscription> declared, Parts parts, @Nullable StoreParts store) {
+    public Consumers(Collection<? extends Subscription> declared, Parts parts, @Nullable StorePorts store) {
         this.environment = parts.environment();
         this.subscriptions = declared.stream().map(QueueSubscription::from).toList();
         for (var subscription : subscriptions) {

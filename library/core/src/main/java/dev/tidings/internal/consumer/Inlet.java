@@ -1,6 +1,5 @@
 package dev.tidings.internal.consumer;
 
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
@@ -81,9 +80,7 @@ public final class Inlet implements Source {
         }
 
         private void connect() {
-            var prefetches = Port.PREFETCHES.in(broker);
-            if (prefetches != null && !isOrdered())
-                prefetches.announce(subscription.queue(), subscription.concurrency());
+            if (!isOrdered()) broker.admin().prefetches().announce(subscription.queue(), subscription.concurrency());
             ofQueue = broker.consume(subscription.queue(), prefetch, receiver);
         }
 

@@ -6,12 +6,12 @@ import dev.tidings.eventstore.PersonErased;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.Transactions;
-import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -47,7 +47,7 @@ public final class EventEngine {
             Environment environment) {}
 
     private EventEngine(
-            Store store,
+            StoreParts store,
             Collection<Projection> projections,
             String owner,
             Parts application,
@@ -76,7 +76,7 @@ public final class EventEngine {
         }
     }
 
-    public static EventEngine of(Store store, Collection<Projection> projections, Parts parts) {
+    public static EventEngine of(StoreParts store, Collection<Projection> projections, Parts parts) {
         EventTags.require(parts.types());
         var codec = new EventCodec(
                 parts.source(),

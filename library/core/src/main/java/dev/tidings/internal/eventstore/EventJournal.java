@@ -19,12 +19,12 @@ import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.internal.store.EventLog.Append;
 import dev.tidings.internal.store.EventLog.Appended;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.PersonalComponent;
-import dev.tidings.spi.store.Store;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -61,7 +61,7 @@ final class EventJournal implements EventStore {
      * @param after called after each append, usually before its commit
      */
     record Parts(
-            Store store,
+            StoreParts store,
             EventCodec codec,
             KeyedFormat format,
             UnitOfWork work,
@@ -80,7 +80,7 @@ final class EventJournal implements EventStore {
         this.log = parts.store().events();
         this.codec = parts.codec();
         this.decisions = new Decisions(log, codec, parts.format(), this::append);
-        this.horizon = new Horizon(parts.store(), parts.environment());
+        this.horizon = new Horizon(parts.store().retention(), parts.environment());
     }
 
     @Override
@@ -98,8 +98,7 @@ final class EventJournal implements EventStore {
         if (needsKeys || parts.needsTransaction().getAsBoolean())
             return version(inTransaction(tx -> store(null, tx, stream, expected, events)), stream, expected);
         var append = new Append(null, stream, expected, codec.write(events));
-        var result = log.appendAndCommit(append);
-        return version(result != null ? result : inTransaction(tx -> store(tx, append)), stream, expected);
+        return version(log.appendAndCommit(append), stream, expected);
     }
 
     /** The work returns a conflict instead of throwing it, so that a joined transaction can go on. */

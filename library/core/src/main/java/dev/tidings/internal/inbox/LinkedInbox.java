@@ -1,12 +1,10 @@
 package dev.tidings.internal.inbox;
 
 import dev.tidings.Message;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.Inbox.Sought;
 import dev.tidings.internal.store.InboxKey;
-import dev.tidings.internal.store.MarkingInbox;
 import dev.tidings.internal.store.Split;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * An inbox in which a queue shares its entries with the queues whose work it continues (ADR 41). The consumer of a key
  * lists them, with spaces between them and the queue itself first. It takes no further statement. Thread-safe.
  */
-public final class LinkedInbox implements MarkingInbox {
+public final class LinkedInbox implements Inbox {
     private final Inbox inbox;
 
     /** By queue and type; only for queues with a link. */
@@ -114,18 +112,16 @@ public final class LinkedInbox implements MarkingInbox {
     }
 
     @Override
-    public boolean add(Connection transaction, List<InboxKey> keys) throws SQLException {
-        return addMarked(transaction, keys, Map.of());
-    }
-
-    @Override
-    public boolean addMarked(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
-            throws SQLException {
+    public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
         var all = keys.stream().noneMatch(LinkedInbox::isLinked)
                 ? keys
                 : keys.stream().flatMap(LinkedInbox::keysOf).toList();
-        var marking = marks.isEmpty() ? null : Port.MARKS.in(inbox);
-        return marking == null ? inbox.add(transaction, all) : marking.addMarked(transaction, all, marks);
+        return inbox.add(transaction, all, marks);
+    }
+
+    @Override
+    public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException {
+        return inbox.knownFromAnotherTime(keys, tolerance);
     }
 
     @Override

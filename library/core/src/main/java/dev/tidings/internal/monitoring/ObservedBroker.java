@@ -4,6 +4,7 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.OutgoingMessage;
@@ -36,11 +37,6 @@ public final class ObservedBroker implements Broker {
     /** Returns the broker itself if there are no listeners. */
     public static Broker of(Broker broker, Listeners listeners, Environment environment) {
         return listeners.isActive() ? new ObservedBroker(broker, listeners, environment) : broker;
-    }
-
-    @Override
-    public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
-        return observed(message, environment.nanoTime(), broker.publish(message));
     }
 
     @Override
@@ -142,8 +138,8 @@ public final class ObservedBroker implements Broker {
     }
 
     @Override
-    public <T> @Nullable T adapterPort(Class<T> port) {
-        return broker.adapterPort(port);
+    public BrokerAdmin admin() {
+        return broker.admin();
     }
 
     @Override

@@ -4,12 +4,12 @@ import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Trouble;
 import dev.tidings.internal.background.Chore;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.monitoring.QueueSample;
 import dev.tidings.spi.monitoring.Sample;
 import dev.tidings.spi.store.Backlog;
-import dev.tidings.spi.store.Store;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class Sampler implements Chore {
      */
     public record Sources(
             Broker broker,
-            @Nullable Store store,
+            @Nullable StoreParts store,
             Supplier<List<ConsumerState>> consumers,
             HandlerWatch watch,
             Supplier<@Nullable Integer> lanes,

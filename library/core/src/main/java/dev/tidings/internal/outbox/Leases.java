@@ -152,16 +152,16 @@ final class Leases {
 
     private void renew() throws SQLException {
         long now = environment.nanoTime(); // read first, so that the lease ends here before it ends in the database
-        var answer = lanes.renew(owner, settings.lease(), load.isBehind(now));
-        var renewal = answer.renewal();
+        var renewal = lanes.renew(owner, settings.lease(), load.isBehind(now));
+
         isBalanced = false;
         adopt(renewal.held());
-        if (!begun || renewal.owners() != owners || answer.lanes() != share) shareChanged = now;
+        if (!begun || renewal.owners() != owners || renewal.share() != share) shareChanged = now;
         owners = renewal.owners();
         since = now;
         begun = true;
         due = now + settings.lease().toNanos() / 3;
-        share = answer.lanes();
+        share = renewal.share();
     }
 
     /** Makes {@link #keep} ask again, because lanes are free, or may be lost after a failure of the database. */

@@ -2,10 +2,10 @@ package dev.tidings.internal.outbox;
 
 import dev.tidings.RelaySettings;
 import dev.tidings.internal.publish.PublishStrategy.Commit;
+import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.Reservation;
 import dev.tidings.internal.store.Reservation.Purpose;
-import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
@@ -38,9 +38,9 @@ final class OpenSends {
     private static final long BEHIND_AFTER = Duration.ofMillis(250).toNanos();
 
     /** A later message might meet the end of its reservation. */
-    private static final long LEAVES_WITHIN = ReservingOutbox.LASTS.toNanos() / 2;
+    private static final long LEAVES_WITHIN = Outbox.LASTS.toNanos() / 2;
 
-    private static final long EXTENDED_EVERY = ReservingOutbox.LASTS.toNanos() / 4;
+    private static final long EXTENDED_EVERY = Outbox.LASTS.toNanos() / 4;
     private static final long LONGEST_WAIT = Duration.ofMinutes(1).toNanos();
     private static final long PAUSE_AFTER_FAILURE = Duration.ofSeconds(1).toNanos();
 

@@ -8,19 +8,17 @@ import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.background.FaultLog;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.IdlePoll;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.route.RouteWatch;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.Outbox;
-import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.internal.store.OutboxSignal;
-import dev.tidings.internal.store.OutboxView;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.Reservation;
 import dev.tidings.internal.store.Schedule;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import java.sql.SQLException;
@@ -75,7 +73,7 @@ public final class Relay {
     private final Pressure pressure;
     private final RelayRests rests;
     private final RouteWatch routes;
-    private final @Nullable Sender sender;
+    private final Sender sender;
     private final BackgroundTask task;
     private final ReentrantLock lifecycle = new ReentrantLock();
     private volatile OutboxSignal.@Nullable Listening listening; // written under lifecycle
@@ -87,13 +85,8 @@ public final class Relay {
     private long lookForStrandedAt;
     private @Nullable Long cutOffSince; // for the relay's thread
 
-    private Relay(
-            OutboxParts parts,
-            OutboxView view,
-            Broker broker,
-            String owner,
-            RelaySettings settings,
-            Environment environment) {
+    private Relay(StoreParts store, Broker broker, String owner, RelaySettings settings, Environment environment) {
+        var parts = store.outbox();
         this.outbox = parts.outbox();
         this.schedule = parts.schedule();
         this.due = new DueMessages(parts.schedule(), this::wakeAll, environment);
@@ -105,15 +98,12 @@ public final class Relay {
         this.environment = environment;
         this.leases = new Leases(parts.lanes(), owner, settings, environment);
         this.check = new CursorCheck(records, owner, environment);
-        this.limit = new OutboxLimit(view, settings.maxWaiting());
+        this.limit = new OutboxLimit(store.outboxView(), settings.maxWaiting());
         this.reserved = new ReservedRows(outbox, broker, environment);
         this.pressure = new Pressure(environment::nanoTime, leases::owners);
         this.rests = new RelayRests(pressure);
-        this.routes = new RouteWatch(Port.ROUTES.in(records), broker, environment);
-        var reserving = Port.RESERVATIONS.in(outbox);
-        this.sender = reserving == null
-                ? null
-                : new Sender(reserving, new Dispatch(broker, routes), this::wake, settings, environment);
+        this.routes = new RouteWatch(store.routes(), broker, environment);
+        this.sender = new Sender(outbox, new Dispatch(broker, routes), this::wake, settings, environment);
         this.floors = new Floors(records, owner, settings, environment);
         this.unread = new UnreadLanes(settings);
         this.poll = new IdlePoll(this::wakeHere, environment);
@@ -123,13 +113,8 @@ public final class Relay {
 
     /** @param owner unique for each start of an instance */
     public static Relay of(
-            OutboxParts parts,
-            OutboxView view,
-            Broker broker,
-            String owner,
-            RelaySettings settings,
-            Environment environment) {
-        return new Relay(parts, view, broker, requireNonNull(owner, "owner"), settings, environment);
+            StoreParts store, Broker broker, String owner, RelaySettings settings, Environment environment) {
+        return new Relay(store, broker, requireNonNull(owner, "owner"), settings, environment);
     }
 
     /** Returns the strategy that stores messages in the outbox, for this relay to publish. */
@@ -154,10 +139,10 @@ public final class Relay {
         lifecycle.lock();
         try {
             if (listening != null || task.isStopping()) return;
-            listening = signal.listenForLanes(this::heard);
+            listening = signal.listen(this::heard);
             due.start();
             task.start();
-            if (sender != null) sender.start();
+            sender.start();
         } finally {
             lifecycle.unlock();
         }
@@ -172,7 +157,7 @@ public final class Relay {
         long began = environment.nanoTime();
         lifecycle.lock();
         try {
-            if (sender != null) sender.close(timeout.dividedBy(2));
+            sender.close(timeout.dividedBy(2));
             task.stop();
             due.close();
             signals = listening;
@@ -210,7 +195,7 @@ public final class Relay {
         boolean hurries = pressure.isOn() && Pressure.isUrgent(messages);
         long elsewhere = wakeFor(lanes);
         if (hurries) hurry();
-        if (elsewhere != 0) signal.sendForLanes(hurries ? UnreadLanes.ALL : elsewhere);
+        if (elsewhere != 0) signal.send(hurries ? UnreadLanes.ALL : elsewhere);
     }
 
     private void heard(long lanes) {
@@ -241,7 +226,7 @@ public final class Relay {
 
     private void wakeAll() {
         wakeHere();
-        signal.send();
+        signal.send(UnreadLanes.ALL);
     }
 
     private final class Relaying implements BackgroundTask.Pass {
@@ -307,7 +292,7 @@ public final class Relay {
         lanesHere = 0;
         try {
             leases.leave();
-            signal.sendForLanes(NO_LANES);
+            signal.send(NO_LANES);
         } catch (SQLException | RuntimeException | Error e) {
             log.debug("cannot give lanes back, owner={}; their leases will end: {}", owner, e.toString());
         }
@@ -332,7 +317,7 @@ public final class Relay {
     private long prepareBatch(long lanes) throws SQLException {
         if (broker.takesMessages()) {
             cutOffSince = null;
-            if (leases.keep()) signal.sendForLanes(NO_LANES);
+            if (leases.keep()) signal.send(NO_LANES);
         } else {
             waitForBroker();
         }

@@ -1,14 +1,12 @@
 package dev.tidings.internal.outbox;
 
 import dev.tidings.internal.outbox.LaneCursor.Postponed;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.store.Outbox;
+import dev.tidings.internal.store.Outbox.Found;
+import dev.tidings.internal.store.Outbox.State;
 import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.Reservation;
-import dev.tidings.internal.store.ReservingOutbox;
-import dev.tidings.internal.store.ReservingOutbox.Found;
-import dev.tidings.internal.store.ReservingOutbox.State;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import java.sql.SQLException;
@@ -25,7 +23,7 @@ final class ReservedRows {
 
     private static final long SOONEST_NANOS = Duration.ofMillis(5).toNanos();
 
-    private final @Nullable ReservingOutbox outbox;
+    private final Outbox outbox;
     private final boolean deliversLocally;
     private final Environment environment;
     private long untilNextLook = Long.MAX_VALUE;
@@ -34,8 +32,8 @@ final class ReservedRows {
 
     ReservedRows(Outbox outbox, Broker broker, Environment environment) {
         this.environment = environment;
-        this.outbox = Port.RESERVATIONS.in(outbox);
-        this.deliversLocally = Port.LOCAL_DELIVERY.in(broker) != null;
+        this.outbox = outbox;
+        this.deliversLocally = broker.admin().local().isPossible();
     }
 
     /**
@@ -43,7 +41,7 @@ final class ReservedRows {
      * the cursors see the claim. They would pass its rows if this failed later.
      */
     Map<OutboxRecord.Key, Found> find(List<OutboxRecord> rows, Map<Integer, LaneCursor> cursors) throws SQLException {
-        if (outbox == null) return Map.of();
+
         var keys = new ArrayList<OutboxRecord.Key>(rows.size());
         for (var row : rows) keys.add(row.key());
         for (var cursor : cursors.values())
@@ -56,7 +54,7 @@ final class ReservedRows {
     /** Returns the rows that may leave now. The cursors postpone the others, until no sender has an earlier row of the line. */
     List<OutboxRecord> others(
             List<OutboxRecord> rows, Map<OutboxRecord.Key, Found> found, Map<Integer, LaneCursor> cursors) {
-        if (outbox == null) return rows;
+
         var leaving = new ArrayList<OutboxRecord>(rows.size());
         var firstPostponed = new HashMap<String, Long>(); // by line
         for (var cursor : cursors.values())
@@ -125,6 +123,6 @@ final class ReservedRows {
 
     /** Returns whether gaps in the lanes are probably rows that senders have deleted, and worth no quick poll. */
     boolean explainGaps() {
-        return sawSenderAt != null && environment.nanoTime() - sawSenderAt < ReservingOutbox.LASTS.toNanos();
+        return sawSenderAt != null && environment.nanoTime() - sawSenderAt < Outbox.LASTS.toNanos();
     }
 }

@@ -5,17 +5,16 @@ import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.broker.LocalDelivery;
 import dev.tidings.internal.outbox.OpenSends.Send;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.internal.publish.PublishStrategy.Commit;
 import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.internal.route.RouteWatch;
+import dev.tidings.internal.store.Outbox;
+import dev.tidings.internal.store.Outbox.Found;
+import dev.tidings.internal.store.Outbox.State;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.Reservation;
-import dev.tidings.internal.store.ReservingOutbox;
-import dev.tidings.internal.store.ReservingOutbox.Found;
-import dev.tidings.internal.store.ReservingOutbox.State;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.PublishOutcome;
@@ -25,7 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,10 +46,10 @@ final class Sender {
     private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
     private static final Duration LONGEST_DRAIN = Duration.ofSeconds(2);
 
-    private final ReservingOutbox outbox;
+    private final Outbox outbox;
     private final Broker broker;
     private final RouteWatch routes;
-    private final @Nullable LocalDelivery local;
+    private final LocalDelivery local;
     private final Consumer<List<PendingMessage>> wakeRelay;
     private final Environment environment;
     private final OpenSends open;
@@ -61,7 +59,7 @@ final class Sender {
     private volatile boolean settlesSoon; // without being woken
 
     Sender(
-            ReservingOutbox outbox,
+            Outbox outbox,
             Dispatch dispatch,
             Consumer<List<PendingMessage>> wakeRelay,
             RelaySettings settings,
@@ -69,7 +67,7 @@ final class Sender {
         this.outbox = outbox;
         this.broker = dispatch.broker();
         this.routes = dispatch.routes();
-        this.local = Port.LOCAL_DELIVERY.in(broker);
+        this.local = broker.admin().local();
         this.wakeRelay = wakeRelay;
         this.environment = environment;
         this.open = new OpenSends(settings, environment);
@@ -78,8 +76,7 @@ final class Sender {
     }
 
     private BackgroundTask task(String name, BackgroundTask.Pass pass) {
-        return BackgroundTask.onOwnThread(
-                name, environment, new FailurePauses(SETTLES_EVERY, ReservingOutbox.LASTS), pass);
+        return BackgroundTask.onOwnThread(name, environment, new FailurePauses(SETTLES_EVERY, Outbox.LASTS), pass);
     }
 
     void start() {
@@ -134,7 +131,7 @@ final class Sender {
         prove(open.unproven());
         if (open.hasDoubted() && broker.takesMessages()) open.again().forEach(this::send);
         for (var send = open.next(); send != null; send = open.next()) send(send);
-        if (local != null && open.awaitsConfirm()) local.confirmNow();
+        if (open.awaitsConfirm()) local.confirmNow();
         return UNTIL_WOKEN;
     }
 
@@ -227,7 +224,7 @@ final class Sender {
             long deadline = environment.nanoTime() + LONGEST_DRAIN.toNanos();
             try {
                 while (!interrupted && !open.isEmpty()) {
-                    if (local != null) local.confirmNow();
+                    local.confirmNow();
                     if (!settle(environment.nanoTime() - deadline > 0))
                         environment.await(new CountDownLatch(1), SETTLES_EVERY);
                 }

@@ -16,7 +16,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Stores the messages of a transaction in the outbox, and gives them to the sender or the relay after the commit. */
 final class StoreInOutbox implements PublishStrategy {
@@ -25,9 +24,9 @@ final class StoreInOutbox implements PublishStrategy {
     private final Schedule schedule;
     private final OutboxLimit limit;
     private final Relay relay;
-    private final @Nullable Sender sender;
+    private final Sender sender;
 
-    StoreInOutbox(Outbox outbox, Schedule schedule, OutboxLimit limit, Relay relay, @Nullable Sender sender) {
+    StoreInOutbox(Outbox outbox, Schedule schedule, OutboxLimit limit, Relay relay, Sender sender) {
         this.outbox = outbox;
         this.schedule = schedule;
         this.limit = limit;
@@ -64,23 +63,22 @@ final class StoreInOutbox implements PublishStrategy {
     }
 
     private Stored storeAndOffer(List<PendingMessage> messages, Commit commit, Supplier<Connection> connection) {
-        var direct = sender;
-        List<OpenSends.Send> sends = direct == null ? List.of() : direct.open(messages, commit);
-        if (direct == null || sends.isEmpty()) return store(messages, connection);
+        var sends = sender.open(messages, commit);
+        if (sends.isEmpty()) return store(messages, connection);
         try {
             insert(messages, sends, connection);
         } catch (RuntimeException | Error e) {
-            direct.ended(sends, false);
+            sender.ended(sends, false);
             throw e;
         }
-        return hasCommitted -> direct.ended(sends, hasCommitted);
+        return hasCommitted -> sender.ended(sends, hasCommitted);
     }
 
     private void insert(List<PendingMessage> messages, List<OpenSends.Send> sends, Supplier<Connection> connection) {
         try {
             var transaction = connection.get();
             DatabaseOutage.Query<Boolean> add = () -> {
-                if (sender == null || sends.isEmpty()) outbox.add(transaction, messages);
+                if (sends.isEmpty()) outbox.add(transaction, messages);
                 else sender.reserve(transaction, sends);
                 return true;
             };

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a message's key only to a broker that asks for it, because older wrappers intercept only the plain publish. */
+/** Publishes a message with the key that keeps its order. */
 public final class KeyedPublish {
 
     /** The key of a message without a subject, which follows an earlier one of its transaction. */
@@ -19,9 +19,7 @@ public final class KeyedPublish {
 
     public static CompletionStage<PublishOutcome> to(Broker broker, PendingMessage given) {
         var pending = onWire(given);
-        return broker.capabilities().contains(Broker.Capability.KEYS)
-                ? broker.publish(pending.message(), keyOf(pending), pending.mustRoute())
-                : broker.publish(pending.message());
+        return broker.publish(pending.message(), keyOf(pending), pending.mustRoute());
     }
 
     /** All replies, signals and timeouts of a saga have its correlation id, so a timeout cannot overtake a reply. */

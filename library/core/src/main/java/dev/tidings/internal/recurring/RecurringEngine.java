@@ -7,10 +7,10 @@ import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.store.Recurrences;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.text.Advice;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public final class RecurringEngine {
     public record Parts(URI source, UnitOfWork unitOfWork, HandlerWatch watch, Environment environment) {}
 
     /** @throws ConfigurationException if a name is used twice, a type is a reply, or no store keeps the positions */
-    public RecurringEngine(List<Recurring> all, @Nullable Store store, Parts parts) {
+    public RecurringEngine(List<Recurring> all, @Nullable StoreParts store, Parts parts) {
         for (var recurring : all) {
             var name = recurring.name();
             if (recurring.type().isAnnotationPresent(ReplyType.class))
@@ -45,14 +45,10 @@ public final class RecurringEngine {
         }
     }
 
-    private static Recurrences positions(@Nullable Store store, String name) {
+    private static Recurrences positions(@Nullable StoreParts store, String name) {
         if (store == null)
             throw new ConfigurationException("Recurring message " + name + " needs a store. " + Advice.addStore());
-        var positions = store.recurrences();
-        if (positions == null)
-            throw new ConfigurationException("Recurring message " + name + " needs a store that keeps its position."
-                    + " Implement recurrences() in " + store.getClass().getName() + ".");
-        return positions;
+        return store.recurrences();
     }
 
     public void start() {

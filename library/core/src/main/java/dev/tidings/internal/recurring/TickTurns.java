@@ -38,7 +38,7 @@ public final class TickTurns {
     private volatile @Nullable Long warnedAt;
 
     /**
-     * @param leases null if ticks take turns only within this instance
+     * @param leases null without a store. Ticks then take turns only within this instance
      * @param isOnce whether the queue has the inbox
      */
     public TickTurns(@Nullable Recurrences leases, boolean isOnce, UnitOfWork unitOfWork, Environment environment) {

@@ -7,7 +7,6 @@ import dev.tidings.internal.store.Answers;
 import dev.tidings.internal.store.Retention;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.Store;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -34,11 +33,11 @@ public final class Horizon {
     private static final String SKIP_THE_STEP = "Discard this command: the saga gets no reply to it. If the saga"
             + " becomes stuck, resolve its step by hand, and skip it.";
 
-    private final @Nullable Retention retention;
+    private final Retention retention;
     private final Environment environment;
 
-    public Horizon(Store store, Environment environment) {
-        this.retention = store.retention();
+    public Horizon(Retention retention, Environment environment) {
+        this.retention = retention;
         this.environment = environment;
     }
 
@@ -50,6 +49,12 @@ public final class Horizon {
         var time = TimeOrderedIds.timeOf(id);
         if (time == null || time.isBefore(FIRST_ID)) return null;
         return UUID.fromString(id).variant() == VARIANT_OF_RFC_9562 ? time : null;
+    }
+
+    /** Returns whether the id itself shows that it is older than the horizon. */
+    public static boolean isBefore(@Nullable String id, Instant horizon) {
+        var born = id == null ? null : timeOf(id);
+        return born != null && born.isBefore(horizon);
     }
 
     /**
@@ -74,9 +79,8 @@ public final class Horizon {
 
     private void requireRemembered(
             String what, String id, @Nullable Instant born, Supplier<Connection> transaction, String remedy) {
-        var kept = retention;
-        if (kept == null || born == null || born.isAfter(environment.now().minus(SURELY_KEPT))) return;
-        var horizon = DatabaseOutage.ask(() -> kept.forgottenBefore(transaction.get()));
+        if (born == null || born.isAfter(environment.now().minus(SURELY_KEPT))) return;
+        var horizon = DatabaseOutage.ask(() -> retention.forgottenBefore(transaction.get()));
         if (born.isBefore(horizon))
             throw new ForgottenException(what + " " + id + " is from " + born + ", and the retention has deleted the"
                     + " records from before " + horizon + ". " + remedy);

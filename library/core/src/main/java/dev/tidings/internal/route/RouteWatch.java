@@ -3,7 +3,6 @@ package dev.tidings.internal.route;
 import dev.tidings.Publisher;
 import dev.tidings.internal.broker.Routing;
 import dev.tidings.internal.broker.Routing.Reach;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.RouteRecords;
@@ -23,7 +22,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -53,7 +51,7 @@ public final class RouteWatch {
     /** @param records null if no store keeps them. Such events are then only logged */
     public RouteWatch(@Nullable RouteRecords records, Broker broker, Environment environment) {
         this.records = records;
-        this.routing = Objects.requireNonNullElseGet(Port.ROUTING.in(broker), () -> new Routing() {});
+        this.routing = broker.admin().routing();
         this.environment = environment;
     }
 

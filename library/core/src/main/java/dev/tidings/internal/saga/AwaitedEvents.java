@@ -24,7 +24,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the events that the versions of one saga wait for, and tells the waiting sagas. Each saga then applies the event
@@ -40,7 +39,7 @@ final class AwaitedEvents {
 
     private final String name;
     private final OtherVersions others;
-    private final @Nullable EventShelf shelf;
+    private final EventShelf shelf;
     private final EventTurns turns;
     private final List<VersionWaits> versions;
     private final MessageTypes events;
@@ -52,8 +51,8 @@ final class AwaitedEvents {
         this.name = processes.getLast().saga().name();
         var known = processes.stream().map(each -> each.saga().version()).toList();
         this.others = new OtherVersions(name, known, parts.store());
-        var versioned = parts.versioned();
-        this.shelf = versioned == null ? null : new EventShelf(name, versioned, this::tellWaiters);
+
+        this.shelf = new EventShelf(name, parts.store(), this::tellWaiters);
         this.turns = new EventTurns(processes, others, this::setAside);
         this.versions = processes.stream().map(SagaProcess::waits).toList();
         this.events = Subtypes.withoutInherited(
@@ -83,7 +82,7 @@ final class AwaitedEvents {
     boolean catchUp(UnitOfWork unitOfWork) throws Exception {
         for (var version : versions) {
             if (!version.isBehind()) continue;
-            version.setBehind(unitOfWork.call(null, tx -> shelf != null && shelf.restoreNext(version, tx)));
+            version.setBehind(unitOfWork.call(null, tx -> shelf.restoreNext(version, tx)));
             return true;
         }
         return false;
@@ -94,7 +93,7 @@ final class AwaitedEvents {
     }
 
     private void setAside(Message<?> message, IncomingMessage incoming, Transaction tx) throws SQLException {
-        if (shelf != null) shelf.setAside(others.awaiting(message.type()), event(message, incoming), tx);
+        shelf.setAside(others.awaiting(message.type()), event(message, incoming), tx);
     }
 
     private void keep(Message<?> message, IncomingMessage incoming, Transaction tx) throws SQLException {
@@ -119,7 +118,7 @@ final class AwaitedEvents {
 
     /** Notes a late event here, because the version of an ended saga may have no consumer any more. */
     private void spread(Spread spread, Message<?> message, Transaction tx) throws SQLException {
-        if (shelf != null && spread.key().isEmpty()) {
+        if (spread.key().isEmpty()) {
             shelf.retry(spread.step(), versions, tx);
             return;
         }

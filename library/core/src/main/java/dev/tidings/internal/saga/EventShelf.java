@@ -4,10 +4,10 @@ import dev.tidings.Message;
 import dev.tidings.Transaction;
 import dev.tidings.internal.handler.OtherVersionException;
 import dev.tidings.internal.store.SagaStore.Definition;
+import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.internal.store.SagaWaits.Event;
 import dev.tidings.internal.store.SagaWaits.Kept;
 import dev.tidings.internal.store.SagaWaits.Match;
-import dev.tidings.internal.store.VersionedWaits;
 import dev.tidings.saga.Saga;
 import java.net.URI;
 import java.sql.SQLException;
@@ -29,7 +29,7 @@ final class EventShelf {
     private static final Duration KEPT_FOR = Duration.ofDays(365);
 
     private final String name;
-    private final VersionedWaits store;
+    private final SagaWaits store;
     private final Announcer announcer;
 
     /** Tells the waiting sagas of a kept event. */
@@ -39,7 +39,7 @@ final class EventShelf {
 
     private record Keyed(Message<?> message, Map<Match, Duration> times) {}
 
-    EventShelf(String name, VersionedWaits store, Announcer announcer) {
+    EventShelf(String name, SagaWaits store, Announcer announcer) {
         this.name = name;
         this.store = store;
         this.announcer = announcer;

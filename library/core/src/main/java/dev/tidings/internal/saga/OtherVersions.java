@@ -1,8 +1,7 @@
 package dev.tidings.internal.saga;
 
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.store.SagaWaits;
-import dev.tidings.internal.store.VersionedWaits.Version;
+import dev.tidings.internal.store.SagaWaits.Version;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.DatabaseOutage;
 import java.util.List;
@@ -34,13 +33,11 @@ final class OtherVersions {
     /** Asks the store. A later version goes first, because it usually has the earlier ones too. */
     @Nullable
     String whyStandBack() {
-        int newest = Port.SAGA_VERSIONS.in(store) != null
-                ? read().stream()
-                        .filter(Version::isRunning)
-                        .mapToInt(Version::number)
-                        .max()
-                        .orElse(0)
-                : DatabaseOutage.ask(() -> store.newestVersion(name));
+        int newest = read().stream()
+                .filter(Version::isRunning)
+                .mapToInt(Version::number)
+                .max()
+                .orElse(0);
         return newest <= known.getLast()
                 ? null
                 : "the instances with version " + newest + " of saga " + name + " take its events";
@@ -62,9 +59,8 @@ final class OtherVersions {
     }
 
     private List<Version> read() {
-        var versioned = Port.SAGA_VERSIONS.in(store);
-        if (versioned == null) return List.of();
-        var versions = DatabaseOutage.ask(() -> versioned.versionsBesides(name, known));
+
+        var versions = DatabaseOutage.ask(() -> store.versionsBesides(name, known));
         for (var each : versions) {
             if (each.isRunning() || !each.hasSagas()) reported.remove(each.number());
             else if (reported.add(each.number()))

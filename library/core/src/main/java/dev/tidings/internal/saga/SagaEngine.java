@@ -64,7 +64,7 @@ public final class SagaEngine {
      */
     public record Parts(
             SagaStore store,
-            @Nullable SagaWaits waits,
+            SagaWaits waits,
             Sagas views,
             MessageTypes types,
             Horizon horizon,
@@ -206,7 +206,7 @@ public final class SagaEngine {
 
     /** The code of a rollback cannot have the later version, and its own sagas must go on. */
     private boolean isRollback(SagaVersions versions, SagaStore.Unended unended) {
-        return unended.version() > versions.newest().saga().version() && waits.versioned() != null;
+        return unended.version() > versions.newest().saga().version();
     }
 
     /** Another role of the service may run the same definition under the other name, so this is no refusal. */

@@ -6,14 +6,12 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.Transaction;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.saga.Node.WaitStep;
 import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.internal.store.SagaWaits.Declared;
 import dev.tidings.internal.store.SagaWaits.Kept;
 import dev.tidings.internal.store.SagaWaits.Match;
-import dev.tidings.internal.store.VersionedWaits;
 import dev.tidings.internal.subscription.Subtypes;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.Sagas;
@@ -48,22 +46,7 @@ final class VersionWaits {
     private final Map<String, Declared> declared = new LinkedHashMap<>();
     private volatile boolean isBehind;
 
-    /** @param kept null if the store supports no waits */
-    record Parts(
-            @Nullable SagaWaits kept, Sagas sagas, MessageFormat format, MessageTypes types, SagaContexts contexts) {
-
-        @Nullable
-        VersionedWaits versioned() {
-            return Port.SAGA_VERSIONS.in(kept);
-        }
-
-        SagaWaits store() {
-            if (kept == null)
-                throw new ConfigurationException(
-                        "A saga has a step that waits, and the store cannot keep waits. Implement sagaWaits() in it.");
-            return kept;
-        }
-    }
+    record Parts(SagaWaits store, Sagas sagas, MessageFormat format, MessageTypes types, SagaContexts contexts) {}
 
     /** Events are set aside for this version. One of them may come first, so no wait may end yet. */
     static final class BehindException extends Exception {
@@ -225,9 +208,7 @@ final class VersionWaits {
     }
 
     private @Nullable Kept next(UUID id, String step, long after, Transaction tx) throws SQLException, BehindException {
-        var store = parts.versioned();
-        if (store == null) return parts.store().next(tx.connection(), id, step, after);
-        var next = store.nextOf(tx.connection(), id, requireNonNull(declared.get(step)), after);
+        var next = parts.store().next(tx.connection(), id, requireNonNull(declared.get(step)), after);
         if (!next.isBehind()) return next.event();
         isBehind = true;
         throw new BehindException();

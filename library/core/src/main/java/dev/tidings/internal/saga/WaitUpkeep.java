@@ -1,6 +1,5 @@
 package dev.tidings.internal.saga;
 
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.UnitOfWork;
@@ -64,14 +63,9 @@ final class WaitUpkeep {
     }
 
     private void announce() throws SQLException {
-        var steps = versions.stream().flatMap(each -> each.declared().stream()).toList();
-        var versioned = Port.SAGA_VERSIONS.in(store);
-        if (versioned != null) {
-            var behind = versioned.announceAndFindBehind(steps);
-            for (var version : versions) version.setBehind(behind.contains(version.definition()));
-        } else {
-            store.announce(steps);
-        }
+        var behind = store.announce(
+                versions.stream().flatMap(each -> each.declared().stream()).toList());
+        for (var version : versions) version.setBehind(behind.contains(version.definition()));
     }
 
     private boolean catchUp() throws Exception {

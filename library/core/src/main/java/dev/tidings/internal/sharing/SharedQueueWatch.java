@@ -8,13 +8,11 @@ import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
 import dev.tidings.internal.broker.QueueReaders;
 import dev.tidings.internal.broker.ReaderTag;
-import dev.tidings.internal.ports.Port;
-import dev.tidings.internal.store.StoreInstances;
-import dev.tidings.internal.store.StoreInstances.Lease;
+import dev.tidings.internal.store.TroubleRecords;
+import dev.tidings.internal.store.TroubleRecords.Lease;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.Broker;
-import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +35,7 @@ public final class SharedQueueWatch implements Chore {
     private static final Duration EVERY = Duration.ofSeconds(15);
 
     private final QueueReaders readers;
-    private final StoreInstances store;
+    private final TroubleRecords store;
     private final Map<String, Supplier<ReaderTag>> own;
     private final Map<String, Trouble> troubles = new ConcurrentSkipListMap<>();
 
@@ -50,18 +47,16 @@ public final class SharedQueueWatch implements Chore {
     private boolean isFirst = true;
 
     /** @param own the tags of this instance, by queue */
-    SharedQueueWatch(QueueReaders readers, StoreInstances store, Map<String, Supplier<ReaderTag>> own) {
+    SharedQueueWatch(QueueReaders readers, TroubleRecords store, Map<String, Supplier<ReaderTag>> own) {
         this.readers = readers;
         this.store = store;
         this.own = own;
     }
 
-    /** Tags the consumers of an instance. Returns null if there is nothing to watch, or the broker does not list readers. */
-    public static @Nullable SharedQueueWatch of(
-            Broker broker, Store store, String instance, URI source, List<Subscription> subscriptions) {
-        var tags = Port.READER_TAGS.in(broker);
-        var instances = Port.INSTANCES.in(store.troubles());
-        if (tags == null || instances == null) return null;
+    /** Tags the consumers of an instance.  */
+    public static SharedQueueWatch of(
+            Broker broker, TroubleRecords instances, String instance, URI source, List<Subscription> subscriptions) {
+
         var own = new HashMap<String, Supplier<ReaderTag>>();
         for (var each : subscriptions) {
             var subscription = QueueSubscription.from(each);
@@ -72,9 +67,8 @@ public final class SharedQueueWatch implements Chore {
                         () -> new ReaderTag(
                                 ReaderTag.keyOf(instance), isShared, source.toString(), instances.address()));
         }
-        own.forEach(tags::put);
-        var readers = Port.QUEUE_READERS.in(broker);
-        return readers == null || own.isEmpty() ? null : new SharedQueueWatch(readers, instances, own);
+        own.forEach(broker.admin().tags()::put);
+        return new SharedQueueWatch(broker.admin().readers(), instances, own);
     }
 
     public static String remedy(String queue) {
@@ -94,7 +88,7 @@ public final class SharedQueueWatch implements Chore {
     @Override
     public Duration run() {
         try {
-            if (!isFirst) poll();
+            if (!isFirst && !own.isEmpty()) poll();
         } catch (UnavailableException e) { // other parts report the outage, which also ends the leases of siblings
             suspects = Set.of();
         }

@@ -44,12 +44,9 @@ public interface EventLog {
     /**
      * Appends events as {@link #append} does, in a transaction of their own.
      *
-     * @return null if the store has no faster way than an ordinary transaction; it has then stored nothing. Default null
      * @throws dev.tidings.UnconfirmedException if the events may be stored
      */
-    default @Nullable Appended appendAndCommit(Append append) {
-        return null;
-    }
+    Appended appendAndCommit(Append append);
 
     /**
      * Returns a page of a stream by version, as this connection sees them.
@@ -81,13 +78,12 @@ public interface EventLog {
     List<EventRecord> readTagged(Connection transaction, TagQuery query, long after, int limit) throws SQLException;
 
     /**
-     * Adds the tags of elements to events that have a whole list as one tag, as previews 2 and 3 have stored them. By
-     * default this does nothing.
+     * Adds the tags of elements to events that have a whole list as one tag, as previews 2 and 3 have stored them.
      *
      * @param types names on the wire
      * @param tags returns all tags of an event, or none if it is unreadable
      */
-    default void tagElements(Collection<String> types, Function<EventRecord, List<String>> tags) {}
+    void tagElements(Collection<String> types, Function<EventRecord, List<String>> tags);
 
     /** Returns the snapshot of a stream, or null if there is none of this shape. */
     @Nullable
@@ -113,12 +109,9 @@ public interface EventLog {
 
     /**
      * Returns the same page as {@link #next(long, Collection, Shard, int) next} with a limit of one, but may leave the
-     * data of the event empty. A projection can then park an event whose data it cannot read. By default this reads the
-     * data, too.
+     * data of the event empty. A projection can then park an event whose data it cannot read.
      */
-    default Page peek(long after, Collection<String> types, Shard shard) {
-        return next(after, types, shard, 1);
-    }
+    Page peek(long after, Collection<String> types, Shard shard);
 
     /**
      * Events to append.

@@ -30,9 +30,13 @@ public interface Inbox {
     /**
      * Remembers messages in the transaction that handled them. Waits for another transaction that adds the same.
      *
+     * @param marks the {@code RunMark} of a message by its id, for the repair
      * @return false if one of them was known; the transaction must be rolled back
      */
-    boolean add(Connection transaction, List<InboxKey> keys) throws SQLException;
+    boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException;
+
+    /** Returns the keys whose messages it knows only with times that are further away than the tolerance. */
+    List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException;
 
     /**
      * Notes the progress of consumers, prepares the next days, and deletes entries that no consumer needs. If several

@@ -11,20 +11,14 @@ import java.util.Map;
  */
 public interface Lanes {
 
-    /** Reports that an owner is alive, and extends the leases that it still holds. */
-    Renewal renew(String owner, Duration lease) throws SQLException;
-
     /**
-     * Renews as {@link #renew(String, Duration)} does, and returns how many lanes the owner should hold.
+     * Reports that an owner is alive, extends the leases that it still holds, and returns how many lanes it should hold.
      *
-     * <p>All owners get equal shares while one of them is behind, or uses the other method. An owner that falls behind keeps
-     * its share for one more renewal, so that the others are ready for its lanes. At other times the owner of lane 0 gets
-     * all lanes; if that lane is free, each caller does. By default, the shares are always equal.
+     * <p>All owners get equal shares while one of them is behind. An owner that falls behind keeps its share for one more
+     * renewal, so that the others are ready for its lanes. At other times the owner of lane 0 gets all lanes; if that
+     * lane is free, each caller does.
      */
-    default Share renew(String owner, Duration lease, boolean isBehind) throws SQLException {
-        var renewal = renew(owner, lease);
-        return new Share(renewal, Math.ceilDiv(Lane.COUNT, Math.max(1, renewal.owners())));
-    }
+    Renewal renew(String owner, Duration lease, boolean isBehind) throws SQLException;
 
     /** Takes lanes that nobody holds, and returns the epoch of each. */
     Map<Integer, Long> take(String owner, int atMost, Duration lease) throws SQLException;
@@ -40,14 +34,12 @@ public interface Lanes {
      *
      * @param held the epoch of each lane that the owner holds
      * @param owners how many owners are alive, including this one
+     * @param share how many lanes the owner should hold
      */
-    record Renewal(Map<Integer, Long> held, int owners) {
+    record Renewal(Map<Integer, Long> held, int owners, int share) {
 
         public Renewal {
             held = Map.copyOf(held);
         }
     }
-
-    /** A renewal, and the number of lanes that its owner should hold. */
-    record Share(Renewal renewal, int lanes) {}
 }

@@ -45,18 +45,15 @@ public interface OutboxRecords {
     Place freeStranded(String owner, Place from) throws SQLException;
 
     /**
-     * Stores floors for the next owners of the lanes. The store lowers each floor below the held rows of its lane. By
-     * default it stores nothing.
+     * Stores floors for the next owners of the lanes. The store lowers each floor below the held rows of its lane.
      */
-    default void storeFloors(String owner, Collection<Floor> floors) throws SQLException {}
+    void storeFloors(String owner, Collection<Floor> floors) throws SQLException;
 
     /**
      * Returns the floors of lanes that this owner has just taken, with its epochs. A floor only saves work, so the store
-     * leaves out each one that may be wrong, and may leave out all. By default it returns none.
+     * leaves out each one that may be wrong, and may leave out all.
      */
-    default List<Floor> takeFloors(String owner, Collection<Integer> lanes) throws SQLException {
-        return List.of();
-    }
+    List<Floor> takeFloors(String owner, Collection<Integer> lanes) throws SQLException;
 
     /** The id up to which a lane has no rows to publish, and will get none. */
     record Floor(int lane, long epoch, long id) {}

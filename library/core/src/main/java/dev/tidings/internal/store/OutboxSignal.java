@@ -8,41 +8,27 @@ import java.util.function.LongConsumer;
  */
 public interface OutboxSignal {
 
-    /** Sends a signal and returns at once. Several signals may become one. */
-    void send();
-
     /**
-     * Sends a signal that names lanes, so that only their relays look. By default, it is a signal for all lanes.
+     * Sends a signal that names lanes, so that only their relays look, and returns at once. Several may become one.
      *
      * @param lanes one bit for each {@link Lane}, the lowest for lane 0. No bits say that a relay has given its lanes
      *     back, so that the others take them at once
      */
-    default void sendForLanes(long lanes) {
-        send();
-    }
-
-    /**
-     * Begins to listen. An instance calls this method or {@link #listenForLanes}, once.
-     *
-     * @param heard runs at each signal of any instance; must not block
-     */
-    Listening listen(Runnable heard);
+    void send(long lanes);
 
     /**
      * Begins to listen, and passes on the lanes that signals name.
      *
-     * @param heard gets the bits of {@link #sendForLanes}, and all bits for {@link #send}; must not block
+     * @param heard gets the bits of each signal of any instance; must not block
      */
-    default Listening listenForLanes(LongConsumer heard) {
-        return listen(() -> heard.accept(-1));
-    }
+    Listening listen(LongConsumer heard);
 
     /** Listens until it is closed. */
     interface Listening extends AutoCloseable {
 
         /**
          * Sets whether the relay stands by, without lanes. The store then need not pass on the signals of others, if it
-         * reports free lanes when this instance names one. Returns at once. By default, it does nothing.
+         * reports free lanes when this instance names one. Returns at once.
          */
         default void standBy(boolean standsBy) {}
 

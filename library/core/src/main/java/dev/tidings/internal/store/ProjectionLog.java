@@ -49,15 +49,9 @@ public interface ProjectionLog {
     void endAttempt(Lease lease, long position);
 
     /**
-     * Returns how many attempts at the next event of a shard have not ended; 0 if another instance has the shard. By
-     * default this begins an attempt and takes it back, so a failure in between leaves it counted.
+     * Returns how many attempts at the next event of a shard have not ended; 0 if another instance has the shard.
      */
-    default int openAttempts(Lease lease, long position) {
-        int begun = beginAttempt(lease, position);
-        if (begun == 0) return 0;
-        endAttempt(lease, position);
-        return begun - 1;
-    }
+    int openAttempts(Lease lease, long position);
 
     /**
      * Locks a shard until the transaction ends. The database ends the transaction if its client is silent for six times
@@ -70,9 +64,9 @@ public interface ProjectionLog {
 
     /**
      * Extends a lease by its length from now, even if it has run out. The transaction must {@linkplain #hold hold} the
-     * shard. By default this does nothing, and another instance may take the shard after a slow batch.
+     * shard.
      */
-    default void extend(Connection transaction, Lease lease) throws SQLException {}
+    void extend(Connection transaction, Lease lease) throws SQLException;
 
     /** Stores the position that a shard has reached. The transaction must {@linkplain #hold hold} the shard. */
     void advance(Connection transaction, Shard shard, long position) throws SQLException;
@@ -91,12 +85,9 @@ public interface ProjectionLog {
     void release(Connection transaction, Shard shard, StreamId stream) throws SQLException;
 
     /**
-     * Returns the lowest stored position of a projection's shards. By default it is {@link Long#MAX_VALUE}, and shards do
-     * not wait for each other at an erasure.
+     * Returns the lowest stored position of a projection's shards.
      */
-    default long lowestPosition(String projection) {
-        return Long.MAX_VALUE;
-    }
+    long lowestPosition(String projection);
 
     /** Returns the parked streams of a shard. */
     List<Parked> parked(Shard shard);

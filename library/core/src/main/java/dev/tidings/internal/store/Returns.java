@@ -27,11 +27,9 @@ public interface Returns {
 
     /**
      * Returns the queues in which a {@link #claim} may have work, now or within the given time. An instance asks once a
-     * second for all its queues, and does not poll the others. The answer may name more queues; by default, it names all.
+     * second for all its queues, and does not poll the others. The answer may name more queues.
      */
-    default Set<String> dueQueues(Set<String> queues, Duration within) throws SQLException {
-        return queues;
-    }
+    Set<String> dueQueues(Set<String> queues, Duration within) throws SQLException;
 
     /** Extends claims that are still valid. */
     void renew(Collection<Claimed> claims, Duration lease) throws SQLException;

@@ -30,7 +30,7 @@ public interface RouteRecords {
     List<Boolean> report(List<News> news) throws SQLException;
 
     /** Lets an unknown address count as reached if its type has reached a queue by another one. */
-    default void inherit(Address address) throws SQLException {}
+    void inherit(Address address) throws SQLException;
 
     /** Keeps events of reported addresses, as far as the store has room. A copy of a kept event is skipped. */
     void keep(List<Unrouted> events) throws SQLException;

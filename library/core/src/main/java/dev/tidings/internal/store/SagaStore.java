@@ -7,9 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -48,19 +46,11 @@ public interface SagaStore {
     Locked lockIfFree(Connection transaction, UUID id) throws SQLException;
 
     /**
-     * Locks those of these instances that exist and that no other transaction has, as {@link #lockIfFree} does. By
-     * default it calls that for each.
+     * Locks those of these instances that exist and that no other transaction has, as {@link #lockIfFree} does.
      *
      * @param ids each only once
      */
-    default List<Locked> lockAllFree(Connection transaction, List<UUID> ids) throws SQLException {
-        var all = new ArrayList<Locked>();
-        for (var id : ids) {
-            var locked = lockIfFree(transaction, id);
-            if (locked != null) all.add(locked);
-        }
-        return all;
-    }
+    List<Locked> lockAllFree(Connection transaction, List<UUID> ids) throws SQLException;
 
     /**
      * Stores an instance that this transaction has {@linkplain #lock locked}. A pending request stays, and makes the
@@ -81,61 +71,23 @@ public interface SagaStore {
      */
     boolean mayWait(Connection transaction, URI source, String messageId) throws SQLException;
 
-    /** Returns the ids for which {@link #mayWait} is true. By default it asks for one after the other. */
-    default Set<String> whichMayWait(Connection transaction, URI source, Collection<String> messageIds)
-            throws SQLException {
-        var waiting = new HashSet<String>();
-        for (var id : messageIds) if (mayWait(transaction, source, id)) waiting.add(id);
-        return waiting;
-    }
+    /** Returns the ids for which {@link #mayWait} is true. */
+    Set<String> whichMayWait(Connection transaction, URI source, Collection<String> messageIds) throws SQLException;
 
     /**
      * Returns the timers of instances, without waiting for a lock. Omits instances that have ended or have a pending
-     * request, and may omit those that were put off or are locked. By default it locks one after the other.
+     * request, and may omit those that were put off or are locked.
      */
-    default List<Timers> timers(Connection transaction, Collection<UUID> ids) throws SQLException {
-        var all = new ArrayList<Timers>();
-        for (var id : ids) {
-            var locked = lockIfFree(transaction, id);
-            if (locked == null
-                    || locked.asked() != null
-                    || locked.saga().status().hasEnded()) continue;
-            var saga = locked.saga();
-            var definition = new Definition(saga.name(), saga.version());
-            all.add(new Timers(id, definition, saga.revision(), saga.progress(), saga.due()));
-        }
-        return all;
-    }
+    List<Timers> timers(Connection transaction, Collection<UUID> ids) throws SQLException;
 
     /**
      * Stores the progress and the due time of instances as {@link #change} does, without an entry in their logs. Skips
-     * an instance that has another revision or a pending request, or that another transaction has locked. By default it
-     * changes one after the other.
+     * an instance that has another revision or a pending request, or that another transaction has locked.
      *
      * @param timers of different instances, each with the revision that was read
      * @return the number of changed instances
      */
-    default int changeTimers(Connection transaction, Collection<Timers> timers) throws SQLException {
-        int changed = 0;
-        for (var each : timers) {
-            var locked = lockIfFree(transaction, each.id());
-            if (locked == null || locked.asked() != null || locked.saga().revision() != each.revision()) continue;
-            var saga = locked.saga();
-            var after = new KeptSaga(
-                    saga.id(),
-                    saga.name(),
-                    saga.version(),
-                    saga.key(),
-                    saga.status(),
-                    saga.state(),
-                    each.progress(),
-                    each.due(),
-                    saga.correlationId(),
-                    saga.revision());
-            if (change(transaction, after, null)) changed++;
-        }
-        return changed;
-    }
+    int changeTimers(Connection transaction, Collection<Timers> timers) throws SQLException;
 
     /** Returns the instances of these definitions that are due, the longest waiting first. */
     Due due(Collection<Definition> definitions, int limit) throws SQLException;

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If one transaction opens a wait while another keeps an event, the later one waits and sees the other: {@link #open}
  * returns true, or {@link #waiters} after {@link #keep} returns the wait. Two that open waits do not wait for each other.
+ *
+ * <p>An instance sets events aside for the versions of a saga that it lacks. Such a version is <em>behind</em> until an
+ * instance that has it has restored them.
  */
 public interface SagaWaits {
 
@@ -33,9 +36,8 @@ public interface SagaWaits {
     boolean open(Connection transaction, UUID saga, Declared step, @Nullable String key, @Nullable Instant until)
             throws SQLException;
 
-    /** Returns the first event above a position that fits an open wait, or null. */
-    @Nullable
-    Kept next(Connection transaction, UUID saga, String step, long after) throws SQLException;
+    /** Returns the first event above a position that fits an open wait, and whether its version is behind. */
+    Next next(Connection transaction, UUID saga, Declared step, long after) throws SQLException;
 
     /**
      * Locks a saga and closes its wait, if it is still open. Then adds each event that fits to the saga's log, once and
@@ -56,14 +58,21 @@ public interface SagaWaits {
      */
     List<Waiter> waiters(Connection transaction, Match match, @Nullable UUID after, int limit) throws SQLException;
 
-    /** Records that a running instance has these steps. */
-    void announce(List<Declared> steps) throws SQLException;
+    /** Records that a running instance has these steps. Returns the versions of all sagas that are behind. */
+    List<SagaStore.Definition> announce(List<Declared> steps) throws SQLException;
 
-    /**
-     * Returns the highest version of a saga that waits for events and is in use, or 0. A version is in use if it was
-     * announced in the last minute, or has sagas that have not ended.
-     */
-    int newestVersion(String saga) throws SQLException;
+    /** Returns the other versions of a saga that wait for events. */
+    List<Version> versionsBesides(String saga, List<Integer> known) throws SQLException;
+
+    /** Sets whether a version is behind. Transactions that do so for one version take turns. */
+    void setBehind(Connection transaction, SagaStore.Definition version, boolean isBehind) throws SQLException;
+
+    /** Deletes the first event of a match and returns it, or null. Only for a transaction of Tidings' own. */
+    @Nullable
+    Kept take(Connection transaction, Match match) throws SQLException;
+
+    /** Does {@link #keep} at the position of a taken event, so that it stays before later events. */
+    void keepAt(Connection transaction, Match match, Event event, Duration time, long position) throws SQLException;
 
     /**
      * Deletes expired events. An event stays while a wait that was opened in time for it has not been closed since.
@@ -95,4 +104,14 @@ public interface SagaWaits {
 
     /** The saga of a wait. The wait of a deleted saga counts as closed, with version 0 and an empty correlation id. */
     record Waiter(UUID saga, int version, String correlationId, boolean isOpen) {}
+
+    /**
+     * @param types of the events that it waits for
+     * @param isRunning whether it was announced in the last minute
+     * @param hasSagas whether some of its sagas have not ended
+     */
+    record Version(int number, List<String> types, boolean isRunning, boolean hasSagas) {}
+
+    /** @param event null if none fits */
+    record Next(@Nullable Kept event, boolean isBehind) {}
 }

@@ -2,6 +2,7 @@ package dev.tidings.internal.store;
 
 import dev.tidings.Trouble;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** The troubles that a store shows, and the notes of instances about their own. Thread-safe. */
@@ -29,4 +30,16 @@ public interface TroubleRecords {
      * @throws dev.tidings.UnavailableException if the database does not answer
      */
     void note(String instance, List<Trouble> troubles, Duration validity);
+
+    /**
+     * Returns the leases of running instances.
+     *
+     * @throws dev.tidings.UnavailableException if the database does not answer
+     */
+    List<Lease> leases();
+
+    /** Returns server, database and schema, without credentials. Asks no server. */
+    String address();
+
+    record Lease(String instance, Instant end) {}
 }

@@ -24,13 +24,12 @@ public interface UnhandledMessages {
 
     /**
      * Claims a message that {@link #begin} has stored, and ends the former claim. The former attempt counts, but not as
-     * a death. Optional.
+     * a death.
      *
      * @return null if the message is not here, has taken effect, has failed, or has had a second attempt
      */
-    default @Nullable Claimed takeOver(UnhandledMessage message, Duration lease) throws SQLException {
-        return null;
-    }
+    @Nullable
+    Claimed takeOver(UnhandledMessage message, Duration lease) throws SQLException;
 
     /**
      * Stores a message that must wait for an earlier one of its subject.
@@ -41,11 +40,9 @@ public interface UnhandledMessages {
 
     /**
      * Lets a corrected message take its id from a dead or discarded letter whose body could not be read. The letter
-     * stays, without an id. Nothing changes if the bodies are equal. The other methods do this themselves. Optional.
+     * stays, without an id. Nothing changes if the bodies are equal. The other methods do this themselves.
      *
      * @return whether a letter has given up the id
      */
-    default boolean freeIdFor(UnhandledMessage corrected) throws SQLException {
-        return false;
-    }
+    boolean freeIdFor(UnhandledMessage corrected) throws SQLException;
 }

@@ -10,6 +10,7 @@ import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.PublishedTypes;
 import dev.tidings.internal.publish.Requests;
 import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
@@ -18,7 +19,6 @@ import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.monitoring.MessageTracing;
-import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.sql.Connection;
 import java.util.function.BiConsumer;
@@ -89,7 +89,7 @@ public final class Messaging {
     }
 
     /** Returns the same for an application with a store, which takes over the bookkeeping from a framework. */
-    public UnitOfWork unitOfWork(Transactions transactions, PublishStrategy strategy, Store store) {
+    public UnitOfWork unitOfWork(Transactions transactions, PublishStrategy strategy, StoreParts store) {
         boolean isPlain = transactions.goBackToSavepoints() && !transactions.havePersistenceContext();
         return new UnitOfWork(transactions, isPlain ? transactions : store.transactions(), factory, strategy, null);
     }

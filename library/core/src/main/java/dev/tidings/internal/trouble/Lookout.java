@@ -4,10 +4,10 @@ import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Trouble;
 import dev.tidings.internal.monitoring.ConsumerState;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.trouble.CachedLook.Reading;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,7 +47,7 @@ public final class Lookout {
             Supplier<Map<String, String>> failingTicks,
             Supplier<List<Trouble>> changes) {}
 
-    public Lookout(Broker broker, @Nullable Store store, Work work, Environment environment) {
+    public Lookout(Broker broker, @Nullable StoreParts store, Work work, Environment environment) {
         this.broker = broker;
         this.work = work;
         this.environment = environment;

@@ -1,7 +1,4 @@
-/**
- * Interfaces for a database that holds outbox, inbox, sagas, retries and dead letters. {@code StoreContract} tests
- * them.
- */
+/** The store that an application gives to Tidings, and the values of it that listeners see. */
 @NullMarked
 package dev.tidings.spi.store;
 

@@ -89,7 +89,12 @@ class InboxKeeperTest {
         }
 
         @Override
-        public boolean add(Connection transaction, List<InboxKey> keys) {
+        public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) {
             throw new UnsupportedOperationException();
         }
 

@@ -3,6 +3,7 @@ package dev.tidings.internal.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.RelaySettings;
+import dev.tidings.internal.store.Lane;
 import dev.tidings.internal.store.Lanes;
 import dev.tidings.spi.ForwardingEnvironment;
 import java.time.Duration;
@@ -47,9 +48,9 @@ class LeasesTest {
     private final class Slow implements Lanes {
 
         @Override
-        public Renewal renew(String owner, Duration lease) {
+        public Renewal renew(String owner, Duration lease, boolean isBehind) {
             clock += answersTake.toNanos();
-            return new Renewal(Map.of(0, 1L), 1);
+            return new Renewal(Map.of(0, 1L), 1, Lane.COUNT);
         }
 
         @Override

@@ -30,6 +30,9 @@ class RouteWatchTest {
 
     private final RouteRecords records = new RouteRecords() {
         @Override
+        public void inherit(Address address) {}
+
+        @Override
         public List<Boolean> report(List<News> news) throws SQLException {
             if (isDown) throw new SQLException("down", "08006");
             reports.add(news);

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.Trouble;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.broker.ReaderTag;
-import dev.tidings.internal.store.StoreInstances;
+import dev.tidings.internal.store.TroubleRecords;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class SharedQueueWatchTest implements StoreInstances {
+class SharedQueueWatchTest implements TroubleRecords {
     private final Set<ReaderTag> readers = new HashSet<>(Set.of(tag("self"), tag("other")));
     private final SharedQueueWatch watch =
             new SharedQueueWatch(queues -> Map.of("mails", readers), this, Map.of("mails", () -> tag("self")));
@@ -35,6 +36,16 @@ class SharedQueueWatchTest implements StoreInstances {
     @Override
     public String address() {
         return "";
+    }
+
+    @Override
+    public List<Trouble> find() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void note(String instance, List<Trouble> troubles, Duration validity) {
+        throw new UnsupportedOperationException();
     }
 
     @BeforeEach

@@ -28,6 +28,16 @@ class TroubleNotesStartTest {
             public void note(String instance, List<Trouble> troubles, Duration validity) {
                 first.complete(troubles);
             }
+
+            @Override
+            public List<Lease> leases() {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public String address() {
+                throw new UnsupportedOperationException();
+            }
         };
         var notes = new TroubleNotes(
                 records, URI.create("urn:ship"), () -> List.of(connecting, tick), Environment.system());

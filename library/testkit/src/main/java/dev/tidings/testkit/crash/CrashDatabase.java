@@ -1,8 +1,8 @@
 package dev.tidings.testkit.crash;
 
 import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.contract.store.StoreFixture;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 

@@ -165,11 +165,11 @@ final class CrashRun {
     }
 
     private boolean areProjectionsAtRest() {
-        return database.seen().projections().list().stream().allMatch(each -> each.position() >= each.newest());
+        return database.seen().parts().projections().list().stream().allMatch(each -> each.position() >= each.newest());
     }
 
     private void requireNothingParked() {
-        for (var each : database.seen().projections().list())
+        for (var each : database.seen().parts().projections().list())
             for (var parked : each.parked())
                 throw new AssertionError("projection " + each.name() + " has parked " + parked.stream() + " at version "
                         + parked.version() + ": " + parked.why());
@@ -177,7 +177,7 @@ final class CrashRun {
 
     private List<Record> appended() {
         var types = noting.types().all().stream().map(MessageType::name).toList();
-        var events = database.seen().events();
+        var events = database.seen().parts().events();
         var appended = new ArrayList<Record>();
         for (var page = events.next(0, types, MOST_EVENTS);
                 !page.events().isEmpty();
@@ -189,8 +189,9 @@ final class CrashRun {
 
     /** Returns whether each saga has ended, waits for a person, or waits longer than a run lasts. */
     private boolean areSagasAtRest() throws SQLException {
-        if (database.seen().sagaStore().unended().isEmpty()) return true;
-        return database.seen().sagas().list(SagaFilter.ALL, MOST_SAGAS).stream().allMatch(CrashRun::rests);
+        if (database.seen().parts().sagaStore().unended().isEmpty()) return true;
+        return database.seen().parts().sagas().list(SagaFilter.ALL, MOST_SAGAS).stream()
+                .allMatch(CrashRun::rests);
     }
 
     /** A waiting step runs without having sent a command. */
@@ -206,15 +207,15 @@ final class CrashRun {
     }
 
     private OutboxView.Status outbox() throws SQLException {
-        return database.seen().outboxView().status();
+        return database.seen().parts().outboxView().status();
     }
 
     private Retries.Status retries() throws SQLException {
-        return database.seen().retries().status(UnhandledFilter.ALL);
+        return database.seen().parts().retries().status(UnhandledFilter.ALL);
     }
 
     private List<DeadLetter> deadLetters() throws SQLException {
-        return database.seen().deadLetters().list(UnhandledFilter.ALL, 0, MOST_DEAD_LETTERS);
+        return database.seen().parts().deadLetters().list(UnhandledFilter.ALL, 0, MOST_DEAD_LETTERS);
     }
 
     private String left() throws SQLException {

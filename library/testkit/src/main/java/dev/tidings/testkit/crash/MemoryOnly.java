@@ -1,10 +1,11 @@
 package dev.tidings.testkit.crash;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.contract.store.StoreFixture;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.Simulation;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -34,8 +35,8 @@ final class MemoryOnly implements CrashDatabase, StoreFixture {
     }
 
     @Override
-    public Store store() {
-        return store;
+    public StoreParts store() {
+        return store.parts();
     }
 
     @Override

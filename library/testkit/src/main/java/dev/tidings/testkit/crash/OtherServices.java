@@ -155,7 +155,7 @@ final class OtherServices {
     }
 
     private PublishOutcome send(OutgoingMessage message) {
-        return broker.publish(message).toCompletableFuture().join();
+        return broker.publish(message, null, true).toCompletableFuture().join();
     }
 
     /** Collects published messages instead of sending them. */
@@ -166,7 +166,8 @@ final class OtherServices {
         }
 
         @Override
-        public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+        public CompletionStage<PublishOutcome> publish(
+                OutgoingMessage message, @Nullable String key, boolean mustRoute) {
             arriving.add(message);
             return CompletableFuture.completedStage(new PublishOutcome.Confirmed());
         }

@@ -1,9 +1,9 @@
 package dev.tidings.testkit.crash;
 
 import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.contract.store.StoreFixture;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.Simulation;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -65,17 +65,7 @@ final class OutsideDatabase implements CrashDatabase {
         });
         var own = giving(open);
         var store = stores.apply(own);
-        return new StoreFixture() {
-            @Override
-            public Store store() {
-                return store;
-            }
-
-            @Override
-            public DataSource dataSource() {
-                return own;
-            }
-        };
+        return StoreFixture.of(store, own);
     }
 
     private DataSource giving(Set<Session> open) {
@@ -147,7 +137,7 @@ final class OutsideDatabase implements CrashDatabase {
      */
     private void prepareInbox() throws SQLException {
         try {
-            seen.inbox().keep(Map.of(), KEEPS_ALL);
+            seen.parts().inbox().keep(Map.of(), KEEPS_ALL);
         } catch (SQLException | RuntimeException e) {
             log.debug("the inbox cannot be prepared, and the service will report why: {}", e.toString());
         }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /** An observer of the service's calls to its broker and store. It judges whether Tidings has kept its guarantees. */
 final class Witness implements Wiring, SimulatedStore.Commits {
@@ -100,10 +101,10 @@ final class Witness implements Wiring, SimulatedStore.Commits {
     public OutboxSignal signal(OutboxSignal sound) {
         return new OutboxSignal() {
             @Override
-            public void send() {}
+            public void send(long lanes) {}
 
             @Override
-            public Listening listen(Runnable heard) {
+            public Listening listen(LongConsumer heard) {
                 return () -> {};
             }
         };
@@ -124,8 +125,14 @@ final class Witness implements Wiring, SimulatedStore.Commits {
             }
 
             @Override
-            public boolean add(Connection transaction, List<InboxKey> keys) throws SQLException {
-                return sound.add(transaction, keys);
+            public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+                    throws SQLException {
+                return sound.add(transaction, keys, marks);
+            }
+
+            @Override
+            public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException {
+                return sound.knownFromAnotherTime(keys, tolerance);
             }
 
             @Override

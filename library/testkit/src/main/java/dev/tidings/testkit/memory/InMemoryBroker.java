@@ -106,6 +106,12 @@ public final class InMemoryBroker implements BrokerFixture {
         bindings.removeIf(binding -> binding.queue().equals(queue));
     }
 
+    synchronized void rebind(Set<Topology.Binding> removed, Set<Topology.Binding> added) {
+        bindings.removeAll(removed);
+        for (var binding : added) exchanges.add(binding.exchange());
+        bindings.addAll(added);
+    }
+
     synchronized PublishOutcome route(OutgoingMessage message) {
         if (!message.exchange().isEmpty() && !exchanges.contains(message.exchange()))
             return new PublishOutcome.Refused("no exchange '" + message.exchange() + "'");

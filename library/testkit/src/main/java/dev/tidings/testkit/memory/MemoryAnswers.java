@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The answers of saga participants, in memory. Guarded by the database. */
 final class MemoryAnswers implements Answers {
@@ -34,5 +35,9 @@ final class MemoryAnswers implements Answers {
             transaction.add(() -> entries.put(new Key(saga, step), entry));
             return entry;
         });
+    }
+
+    void forget(Predicate<String> isOldSaga) {
+        entries.keySet().removeIf(key -> isOldSaga.test(key.saga()));
     }
 }

@@ -4,13 +4,26 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
+import dev.tidings.Trouble;
+import dev.tidings.UnavailableException;
+import dev.tidings.internal.broker.DeclaredTypes;
+import dev.tidings.internal.broker.HostedService;
+import dev.tidings.internal.broker.LocalDelivery;
+import dev.tidings.internal.broker.Prefetches;
+import dev.tidings.internal.broker.QueueAdmin;
+import dev.tidings.internal.broker.QueueReaders;
+import dev.tidings.internal.broker.ReaderTags;
+import dev.tidings.internal.broker.Removal;
+import dev.tidings.internal.broker.Routing;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.TemporaryConsumer;
 import dev.tidings.spi.Topology;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,6 +44,16 @@ import org.jspecify.annotations.Nullable;
 final class MemoryClient implements Broker {
 
     private final InMemoryBroker broker;
+    private final BrokerAdmin admin = new BrokerAdmin(
+            new Queues(),
+            Routing.BY_VERDICT,
+            new ReaderTags(),
+            QueueReaders.UNKNOWN,
+            new Prefetches(),
+            LocalDelivery.NEVER,
+            DeclaredTypes.IGNORED,
+            HostedService.Host.INDIFFERENT,
+            null);
     /**
      * Not from {@code Executors}: they register their executors with a cleaner, whose lock all simulations in a JVM
      * share.
@@ -98,7 +121,7 @@ final class MemoryClient implements Broker {
     }
 
     @Override
-    public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+    public CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
         synchronized (broker) {
             var outcome = isUp() ? broker.route(message) : new PublishOutcome.NotSent("not connected");
             return CompletableFuture.completedStage(outcome);
@@ -180,6 +203,42 @@ final class MemoryClient implements Broker {
     }
 
     @Override
+    public BrokerAdmin admin() {
+        return admin;
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return Set.of(Capability.QUEUE_ORDER, Capability.SHARED_MESSAGES, Capability.REDELIVERY_ON_DISCONNECT);
+    }
+
+    /** Metrics and traces of a test look like those of a service on RabbitMQ. */
+    @Override
+    public String system() {
+        return "rabbitmq";
+    }
+
+    @Override
+    public int heldConnections() {
+        return 0;
+    }
+
+    @Override
+    public Map<String, Duration> ages(Collection<String> queues) {
+        return Map.of();
+    }
+
+    @Override
+    public List<Trouble> troubles() {
+        return List.of();
+    }
+
+    @Override
+    public boolean takesMessages() {
+        return status() instanceof BrokerStatus.Connected;
+    }
+
+    @Override
     public void close() {
         synchronized (broker) {
             if (closed) return;
@@ -250,5 +309,52 @@ final class MemoryClient implements Broker {
 
     private boolean isUp() {
         return started && !closed && broker.isRunning();
+    }
+
+    private final class Queues implements QueueAdmin {
+
+        @Override
+        public @Nullable QueueDepth depthOf(String name) {
+            synchronized (broker) {
+                requireUp();
+                var queue = broker.queue(name);
+                return queue == null ? null : queue.depth();
+            }
+        }
+
+        @Override
+        public boolean movesBacklog() {
+            return false;
+        }
+
+        @Override
+        public void rebind(Set<Topology.Binding> removed, Set<Topology.Binding> added) {
+            synchronized (broker) {
+                forget(Removal.ofRebind(removed, added));
+                broker.rebind(removed, added);
+            }
+        }
+
+        @Override
+        public void delete(String queue) {
+            synchronized (broker) {
+                var depth = depthOf(queue);
+                if (depth != null && depth.consumers() > 0) throw Removal.hasConsumers(queue);
+                forget(Removal.ofQueue(queue));
+                broker.delete(queue);
+            }
+        }
+
+        /** Keeps this client from declaring the parts again. */
+        private void forget(Removal removal) {
+            requireUp();
+            var before = new LinkedHashMap<>(declared);
+            declared.clear();
+            before.forEach((topology, done) -> declared.put(removal.applyTo(topology), done));
+        }
+
+        private void requireUp() {
+            if (!isUp()) throw new UnavailableException("no connection to the in-memory broker");
+        }
     }
 }

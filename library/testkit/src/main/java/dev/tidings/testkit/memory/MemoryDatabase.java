@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The transactions of an in-memory store. Its lock guards the data of all parts. */
 final class MemoryDatabase {
@@ -32,6 +34,22 @@ final class MemoryDatabase {
 
     void unlock() {
         lock.unlock();
+    }
+
+    <R extends @Nullable Object> R guarded(Supplier<R> work) {
+        lock();
+        try {
+            return work.get();
+        } finally {
+            unlock();
+        }
+    }
+
+    void change(Runnable work) {
+        guarded(() -> {
+            work.run();
+            return true;
+        });
     }
 
     /** Returns the id of a transaction that begins to write. */

@@ -5,6 +5,7 @@ import static java.util.Comparator.comparingLong;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.internal.store.ProjectionLog.Shard;
+import dev.tidings.spi.DatabaseOutage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,28 @@ final class MemoryEvents implements EventLog {
                     ? append(transaction, append, version)
                     : new Appended.Conflict(version);
         });
+    }
+
+    @Override
+    public Appended appendAndCommit(Append append) {
+        return DatabaseOutage.ask(() -> {
+            try (var connection = MemoryConnection.to(database)) {
+                return append(connection, append);
+            }
+        });
+    }
+
+    /** Does nothing, because no earlier release has written to this store. */
+    @Override
+    public void tagElements(Collection<String> types, Function<EventRecord, List<String>> tags) {}
+
+    void forgetAppends(Predicate<String> isOld) {
+        appends.keySet().removeIf(key -> key.id() != null && isOld.test(key.id()));
+    }
+
+    /** Returns the times of the committed events behind the first open append. */
+    Stream<Instant> timesBehindOpenAppend() {
+        return open.isEmpty() ? Stream.empty() : timesAfter(open.first(), event -> true);
     }
 
     private Appended append(MemoryTransaction transaction, Append append, long version) {

@@ -57,8 +57,9 @@ final class MemoryInbox implements Inbox {
                 : DeduplicationResult.UNSEEN;
     }
 
+    /** Ignores the marks, because only the operator's repair reads them, in PostgreSQL. */
     @Override
-    public boolean add(Connection connection, List<InboxKey> keys) throws SQLException {
+    public boolean add(Connection connection, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
         // Sorted, so that two transactions with the same messages never wait for each other.
         var ordered = keys.stream()
                 .sorted(comparing(InboxKey::consumer)
@@ -94,6 +95,26 @@ final class MemoryInbox implements Inbox {
             }
         });
         return true;
+    }
+
+    @Override
+    public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) {
+        return database.guarded(() -> keys.stream()
+                .filter(key -> {
+                    var known = handled.get(MessageIdentity.of(key));
+                    return known != null
+                            && hasTime(known.key())
+                            && Duration.between(known.key().time(), key.time())
+                                            .abs()
+                                            .compareTo(tolerance)
+                                    > 0;
+                })
+                .toList());
+    }
+
+    /** Lets the inbox forget without regard to a queue that is gone. */
+    void retire(String consumer) {
+        progress.remove(consumer);
     }
 
     @Override

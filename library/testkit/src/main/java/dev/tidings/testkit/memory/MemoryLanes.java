@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** The leases of lanes, in memory. Guarded by the database. */
@@ -46,12 +47,7 @@ final class MemoryLanes implements Lanes {
     }
 
     @Override
-    public Renewal renew(String owner, Duration lease) {
-        return renew(owner, lease, true).renewal();
-    }
-
-    @Override
-    public Share renew(String owner, Duration lease, boolean isBehind) {
+    public Renewal renew(String owner, Duration lease, boolean isBehind) {
         database.lock();
         try {
             var now = database.now();
@@ -68,7 +64,7 @@ final class MemoryLanes implements Lanes {
             int alone = held.containsKey(0) || lanes[0].hasEnded(now) ? Lane.COUNT : 0;
             int share = sharing.isEmpty() ? alone : Math.ceilDiv(Lane.COUNT, owners.size());
             if (isBehind) sharing.add(owner);
-            return new Share(new Renewal(held, owners.size()), share);
+            return new Renewal(held, owners.size(), share);
         } finally {
             database.unlock();
         }
@@ -123,6 +119,13 @@ final class MemoryLanes implements Lanes {
         } finally {
             database.unlock();
         }
+    }
+
+    /** Returns the ends of the leases that have not ended, by owner. The caller holds the lock of the database. */
+    Map<String, Instant> living() {
+        var living = new TreeMap<>(owners);
+        living.values().removeIf(end -> !end.isAfter(database.now()));
+        return living;
     }
 
     long epoch(int lane) {

@@ -13,13 +13,9 @@ import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.internal.store.OutboxView;
 import dev.tidings.internal.store.PendingMessage;
-import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.store.Backlog;
-import dev.tidings.testkit.internal.simulation.Reservable;
 import java.net.URI;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,10 +34,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An outbox in memory. Guarded by the database. */
-final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView, Reservable {
+final class MemoryOutbox implements OutboxRecords, OutboxView {
 
     private final MemoryDatabase database;
     private final MemoryLanes lanes;
+    private final MemoryArchive archive;
     private final Map<Integer, Long> lastIds = new HashMap<>();
     private final Map<Integer, Long> floors = new HashMap<>();
 
@@ -51,23 +48,24 @@ final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView, Reservabl
 
     private final MemoryReservations reservations;
 
-    MemoryOutbox(MemoryDatabase database, MemoryLanes lanes) {
+    MemoryOutbox(MemoryDatabase database, MemoryLanes lanes, MemoryArchive archive) {
+        this.archive = archive;
         this.database = database;
         this.lanes = lanes;
         this.reservations = new MemoryReservations(database, this, rows, floors);
     }
 
-    @Override
-    public ReservingOutbox withReservations() {
+    /** Returns the writing side. */
+    Outbox writer() {
         return reservations;
     }
 
-    @Override
-    public void add(Connection connection, List<PendingMessage> messages) throws SQLException {
-        MemoryConnection.write(database, connection, transaction -> {
-            for (var message : messages) insert(transaction, message);
-            return messages.size();
-        });
+    /** Removes a confirmed row and returns it, or null. */
+    @Nullable
+    MemoryRow removeSent(OutboxRecord.Key key) {
+        var gone = rows.remove(key);
+        if (gone != null) archive.sent(gone);
+        return gone;
     }
 
     OutboxRecord.Key insert(MemoryTransaction transaction, PendingMessage message) {
@@ -218,7 +216,7 @@ final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView, Reservabl
             for (var each : settled) {
                 var key = each.row().key();
                 if (!lanes.isOwned(key.lane(), owner, each.epoch())) continue;
-                var gone = rows.remove(key);
+                var gone = removeSent(key);
                 if (gone == null) continue;
                 removed++;
                 if (gone.isHeld()) held.add(gone);

@@ -1,17 +1,21 @@
 package dev.tidings.testkit.memory;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.Trouble;
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.internal.store.ProjectionLog;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.store.Backlog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,12 +86,7 @@ final class MemoryProjections implements ProjectionLog {
     }
 
     <R extends @Nullable Object> R guarded(Supplier<R> work) {
-        database.lock();
-        try {
-            return work.get();
-        } finally {
-            database.unlock();
-        }
+        return database.guarded(work);
     }
 
     private Entry entry(String projection) {
@@ -323,6 +322,25 @@ final class MemoryProjections implements ProjectionLog {
                                         .orElse(0),
                                 event -> awaits(each.getKey(), each.getValue(), event))
                         .map(time -> new MemoryBacklogs.Waiting(Backlog.Place.PROJECTIONS, each.getKey(), time)));
+    }
+
+    /** The caller holds the lock of the database. */
+    List<Trouble> troubles(Instant now) {
+        var all = new ArrayList<Trouble>();
+        entries.forEach((name, entry) -> {
+            if (entry.isRetired) return;
+            entry.parked().forEach(stream -> all.add(TroubleKind.PROJECTION_PARKED.at(name, 1, "")));
+            entry.owners.values().stream()
+                    .map(Presence::until)
+                    .max(Comparator.naturalOrder())
+                    .ifPresent(end -> MemoryTroubles.ifLate(TroubleKind.PROJECTION_STOPPED, name, end, now)
+                            .forEach(all::add));
+        });
+        var behind = events.timesBehindOpenAppend().sorted().toList();
+        if (!behind.isEmpty() && entries.values().stream().anyMatch(entry -> !entry.isRetired))
+            MemoryTroubles.ifLate(TroubleKind.APPEND_OPEN, "", behind.getFirst(), now)
+                    .forEach(late -> all.addAll(Collections.nCopies(behind.size(), late)));
+        return all;
     }
 
     /** Without a definition, a projection waits for all events. */

@@ -1,12 +1,16 @@
 package dev.tidings.testkit.memory;
 
+import dev.tidings.Trouble;
 import dev.tidings.internal.store.Recurrences;
+import dev.tidings.internal.trouble.TroubleKind;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The positions of recurring messages, in memory. Guarded by the database. */
@@ -43,5 +47,14 @@ final class MemoryRecurrences implements Recurrences {
             transaction.add(() -> positions.put(key, position));
             return true;
         });
+    }
+
+    Stream<Trouble> overdue(Instant now) {
+        return positions.entrySet().stream()
+                .flatMap(each -> MemoryTroubles.ifLate(
+                        TroubleKind.TICK_OVERDUE,
+                        each.getKey().name(),
+                        each.getValue().next(),
+                        now));
     }
 }

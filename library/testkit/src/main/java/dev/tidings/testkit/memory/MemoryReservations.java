@@ -1,9 +1,9 @@
 package dev.tidings.testkit.memory;
 
+import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.Reservation;
-import dev.tidings.internal.store.ReservingOutbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The reservations of an outbox in memory, by the rules of the PostgreSQL store. Guarded by the database. */
-final class MemoryReservations implements ReservingOutbox {
+final class MemoryReservations implements Outbox {
 
     private static final int MOST_ABOVE_FLOOR = 1_000;
     private static final Mark NONE = new Mark(0, null);
@@ -120,7 +120,7 @@ final class MemoryReservations implements ReservingOutbox {
     public void settle(List<Reservation> confirmed, List<Reservation> released, List<Reservation> extended) {
         database.lock();
         try {
-            for (var each : confirmed) if (isOwn(each)) rows.remove(each.key());
+            for (var each : confirmed) if (isOwn(each)) outbox.removeSent(each.key());
             for (var each : released) if (isOwn(each)) marks.put(each.key(), new Mark(each.ticket(), null));
             for (var each : extended)
                 if (isOwn(each) && found(each.key()).state() == State.RESERVED)

@@ -4,22 +4,25 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.store.SagaWaits;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The waits of sagas and their events, in memory. No saga is ever deleted here. Guarded by the database. */
+/** The waits of sagas and their events, in memory.  Guarded by the database. */
 final class MemorySagaWaits implements SagaWaits {
 
     private static final int MOST_LATE = 10;
@@ -28,9 +31,12 @@ final class MemorySagaWaits implements SagaWaits {
     private final MemoryDatabase database;
     private final MemorySagas sagas;
     private final MemorySharedLocks<Key> locks = new MemorySharedLocks<>();
+    private final MemoryLocks<Match> takers = new MemoryLocks<>();
     private final MemoryTable<WaitId, WaitRow> waits = new MemoryTable<>();
     private final MemoryTable<Long, EventRow> events = new MemoryTable<>();
     private final Map<StepId, Announcement> announcements = new HashMap<>();
+    private final MemoryLocks<SagaStore.Definition> versionLocks = new MemoryLocks<>();
+    private final MemoryTable<SagaStore.Definition, Boolean> behind = new MemoryTable<>();
     private long lastPosition;
 
     MemorySagaWaits(MemoryDatabase database, MemorySagas sagas) {
@@ -71,6 +77,10 @@ final class MemorySagaWaits implements SagaWaits {
 
     private record EventRow(long position, Match match, Event event, Instant expires) {
 
+        Kept kept() {
+            return new Kept(position, match.key(), event.message());
+        }
+
         Identity identity() {
             return new Identity(event.source(), event.id());
         }
@@ -93,15 +103,17 @@ final class MemorySagaWaits implements SagaWaits {
     }
 
     @Override
-    public @Nullable Kept next(Connection connection, UUID saga, String step, long after) throws SQLException {
-        return MemoryConnection.<@Nullable Kept>write(database, connection, transaction -> {
-            var wait = waits.get(transaction, new WaitId(saga, step));
-            if (wait == null) return null;
-            return fitting(transaction, wait, after)
-                    .findFirst()
-                    .map(row -> new Kept(
-                            row.position(), row.match().key(), row.event().message()))
-                    .orElse(null);
+    public Next next(Connection connection, UUID saga, Declared step, long after) throws SQLException {
+        return MemoryConnection.write(database, connection, transaction -> {
+            var wait = waits.get(transaction, new WaitId(saga, step.step()));
+            var event = wait == null
+                    ? null
+                    : fitting(transaction, wait, after)
+                            .findFirst()
+                            .map(EventRow::kept)
+                            .orElse(null);
+            return new Next(
+                    event, behind.get(transaction, new SagaStore.Definition(step.saga(), step.version())) != null);
         });
     }
 
@@ -170,12 +182,31 @@ final class MemorySagaWaits implements SagaWaits {
     public void keep(Connection connection, Match match, Event event, Duration time) throws SQLException {
         MemoryConnection.write(database, connection, transaction -> {
             locks.take(transaction, new Key(match.saga(), match.key()));
-            long position = ++lastPosition;
+            keepAt(connection, match, event, time, ++lastPosition);
+            return true;
+        });
+    }
+
+    @Override
+    public void keepAt(Connection connection, Match match, Event event, Duration time, long position)
+            throws SQLException {
+        MemoryConnection.write(database, connection, transaction -> {
+            locks.take(transaction, new Key(match.saga(), match.key()));
             events.put(
                     transaction,
                     position,
                     new EventRow(position, match, event, database.now().plus(time)));
             return true;
+        });
+    }
+
+    @Override
+    public @Nullable Kept take(Connection connection, Match match) throws SQLException {
+        return MemoryConnection.<@Nullable Kept>write(database, connection, transaction -> {
+            takers.take(transaction, match);
+            var first = kept(transaction, match).findFirst();
+            first.ifPresent(row -> events.remove(transaction, row.position()));
+            return first.map(EventRow::kept).orElse(null);
         });
     }
 
@@ -202,38 +233,58 @@ final class MemorySagaWaits implements SagaWaits {
     }
 
     @Override
-    public void announce(List<Declared> steps) {
-        database.lock();
-        try {
+    public List<SagaStore.Definition> announce(List<Declared> steps) {
+        return database.guarded(() -> {
             for (var step : steps)
                 announcements.put(
                         new StepId(step.saga(), step.version(), step.step()), new Announcement(step, database.now()));
-        } finally {
-            database.unlock();
-        }
+            return List.copyOf(behind.committed().keySet());
+        });
     }
 
     @Override
-    public int newestVersion(String saga) {
-        database.lock();
-        try {
-            return announcements.values().stream()
-                    .filter(this::isInUse)
-                    .map(Announcement::step)
-                    .filter(step -> step.saga().equals(saga) && !step.types().isEmpty())
-                    .mapToInt(Declared::version)
-                    .max()
-                    .orElse(0);
-        } finally {
-            database.unlock();
-        }
+    public void setBehind(Connection connection, SagaStore.Definition version, boolean isBehind) throws SQLException {
+        MemoryConnection.write(database, connection, transaction -> {
+            versionLocks.take(transaction, version);
+            if (isBehind) behind.put(transaction, version, true);
+            else behind.remove(transaction, version);
+            return true;
+        });
     }
 
-    private boolean isInUse(Announcement announcement) {
-        var step = announcement.step();
-        return announcement.at().plus(ANNOUNCEMENT_LASTS).isAfter(database.now())
-                || sagas.unended().stream()
-                        .anyMatch(each -> each.name().equals(step.saga()) && each.version() == step.version());
+    @Override
+    public List<Version> versionsBesides(String saga, List<Integer> known) {
+        return database.guarded(() -> {
+            var byVersion = new TreeMap<Integer, List<Announcement>>();
+            for (var each : announcements.values()) {
+                var step = each.step();
+                if (step.saga().equals(saga)
+                        && !known.contains(step.version())
+                        && !step.types().isEmpty())
+                    byVersion
+                            .computeIfAbsent(step.version(), number -> new ArrayList<>())
+                            .add(each);
+            }
+            return byVersion.entrySet().stream()
+                    .map(each -> version(saga, each.getKey(), each.getValue()))
+                    .toList();
+        });
+    }
+
+    private Version version(String saga, int number, List<Announcement> steps) {
+        return new Version(
+                number,
+                steps.stream()
+                        .flatMap(each -> each.step().types().stream())
+                        .sorted()
+                        .toList(),
+                steps.stream()
+                        .anyMatch(each -> each.at().plus(ANNOUNCEMENT_LASTS).isAfter(database.now())),
+                sagas.unended().stream().anyMatch(each -> each.name().equals(saga) && each.version() == number));
+    }
+
+    void forgetWaitsOf(Set<UUID> deleted) {
+        waits.committed().keySet().removeIf(id -> deleted.contains(id.saga()));
     }
 
     @Override

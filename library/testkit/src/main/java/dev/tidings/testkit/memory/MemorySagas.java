@@ -3,11 +3,15 @@ package dev.tidings.testkit.memory;
 import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.Trouble;
 import dev.tidings.internal.saga.SagaViews;
 import dev.tidings.internal.saga.SagaViews.FailingRow;
 import dev.tidings.internal.saga.SagaViews.TransitionRow;
+import dev.tidings.internal.store.KeptProgress;
 import dev.tidings.internal.store.KeptSaga;
 import dev.tidings.internal.store.SagaStore;
+import dev.tidings.internal.store.TroubleRecords;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas;
@@ -21,10 +25,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +165,57 @@ final class MemorySagas implements SagaStore, Sagas {
         locks.take(transaction, id);
     }
 
+    /**
+     * Deletes the sagas that ended before a horizon, and returns their ids. If the id of its start event is not old, a
+     * saga keeps its key under version 0, so that this event starts nothing.
+     */
+    Set<UUID> forget(Instant horizon, Predicate<String> isOld) {
+        var gone = new HashSet<UUID>();
+        for (var row : List.copyOf(rows.values())) {
+            var saga = row.saga();
+            if (saga.version() == 0
+                    || !saga.status().hasEnded()
+                    || !row.changed().isBefore(horizon)
+                    || locks.isTaken(saga.id())) continue;
+            gone.add(saga.id());
+            contexts.remove(saga.id());
+            var start = row.log().isEmpty() ? null : row.log().getFirst().causeId();
+            if (start != null && isOld.test(start)) {
+                rows.remove(saga.id());
+                ids.remove(new Key(saga.name(), saga.key()));
+            } else {
+                var empty = new KeptSaga(
+                        saga.id(),
+                        saga.name(),
+                        0,
+                        saga.key(),
+                        saga.status(),
+                        "{}",
+                        KeptProgress.NONE,
+                        null,
+                        saga.correlationId(),
+                        saga.revision());
+                rows.put(saga.id(), new Row(empty, null, null, row.begun(), row.changed(), List.of()));
+            }
+        }
+        return gone;
+    }
+
+    /** The caller holds the lock of the database. */
+    List<Trouble> troubles(Instant now) {
+        var all = new ArrayList<Trouble>();
+        for (var row : rows.values()) {
+            var saga = row.saga();
+            if (saga.status() == SagaStatus.STUCK) all.add(TroubleKind.SAGAS_STUCK.at(saga.name(), 1, ""));
+            if (row.failing() != null && row.failing().times() >= TroubleRecords.FAILURES)
+                all.add(TroubleKind.SAGAS_FAILING.at(saga.name(), 1, ""));
+            if (saga.due() != null)
+                MemoryTroubles.ifLate(TroubleKind.SAGAS_OVERDUE, saga.name(), saga.due(), now)
+                        .forEach(all::add);
+        }
+        return all;
+    }
+
     /** Adds an entry to the log of a locked saga. Of the saga itself, only the revision changes. */
     void note(MemoryTransaction transaction, UUID id, String cause, String causeId, String steps) {
         transaction.add(() -> rows.computeIfPresent(id, (same, row) -> {
@@ -197,6 +255,62 @@ final class MemorySagas implements SagaStore, Sagas {
         } finally {
             database.unlock();
         }
+    }
+
+    @Override
+    public List<Locked> lockAllFree(Connection transaction, List<UUID> ids) throws SQLException {
+        var all = new ArrayList<Locked>();
+        for (var id : ids) {
+            var locked = lockIfFree(transaction, id);
+            if (locked != null) all.add(locked);
+        }
+        return all;
+    }
+
+    @Override
+    public Set<String> whichMayWait(Connection transaction, URI source, Collection<String> messageIds)
+            throws SQLException {
+        var waiting = new HashSet<String>();
+        for (var id : messageIds) if (mayWait(transaction, source, id)) waiting.add(id);
+        return waiting;
+    }
+
+    @Override
+    public List<Timers> timers(Connection transaction, Collection<UUID> ids) throws SQLException {
+        var all = new ArrayList<Timers>();
+        for (var id : ids) {
+            var locked = lockIfFree(transaction, id);
+            if (locked == null
+                    || locked.asked() != null
+                    || locked.saga().status().hasEnded()) continue;
+            var saga = locked.saga();
+            var definition = new Definition(saga.name(), saga.version());
+            all.add(new Timers(id, definition, saga.revision(), saga.progress(), saga.due()));
+        }
+        return all;
+    }
+
+    @Override
+    public int changeTimers(Connection transaction, Collection<Timers> timers) throws SQLException {
+        int changed = 0;
+        for (var each : timers) {
+            var locked = lockIfFree(transaction, each.id());
+            if (locked == null || locked.asked() != null || locked.saga().revision() != each.revision()) continue;
+            var saga = locked.saga();
+            var after = new KeptSaga(
+                    saga.id(),
+                    saga.name(),
+                    saga.version(),
+                    saga.key(),
+                    saga.status(),
+                    saga.state(),
+                    each.progress(),
+                    each.due(),
+                    saga.correlationId(),
+                    saga.revision());
+            if (change(transaction, after, null)) changed++;
+        }
+        return changed;
     }
 
     @Override

@@ -26,22 +26,12 @@ final class MemorySignal implements OutboxSignal {
     }
 
     @Override
-    public void send() {
-        sendForLanes(-1);
-    }
-
-    @Override
-    public void sendForLanes(long lanes) {
+    public void send(long lanes) {
         listening.forEach(ear -> ear.heard.accept(lanes));
     }
 
     @Override
-    public Listening listen(Runnable heard) {
-        return listenForLanes(lanes -> heard.run());
-    }
-
-    @Override
-    public Listening listenForLanes(LongConsumer heard) {
+    public Listening listen(LongConsumer heard) {
         var ear = new Ear(heard);
         listening.add(ear);
         return ear;

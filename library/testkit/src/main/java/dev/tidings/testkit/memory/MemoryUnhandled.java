@@ -3,6 +3,7 @@ package dev.tidings.testkit.memory;
 import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.Trouble;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.inbox.MessageIdentity;
 import dev.tidings.internal.store.Claimed;
@@ -11,6 +12,7 @@ import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.store.Returns;
 import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.internal.store.UnhandledMessages;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.store.Failure;
 import dev.tidings.testkit.memory.MemoryUnhandledRow.State;
 import java.sql.Connection;
@@ -313,6 +315,55 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
         var key = row.message.key();
         if (key != null) ids.remove(MessageIdentity.of(key));
         if (row.message.blocks()) next(row.queue(), requireNonNull(row.message.subject()));
+    }
+
+    /** Gives a row to another queue, where it keeps its id. Deletes it if that queue has the message already. */
+    void handOver(MemoryUnhandledRow row, String heir) {
+        var moved = row.messageOn(heir);
+        var from = row.message.key();
+        var to = moved.key();
+        if (from != null && to != null && !row.queue().equals(heir)) {
+            ids.remove(MessageIdentity.of(from));
+            if (ids.putIfAbsent(MessageIdentity.of(to), row.id) != null) {
+                rows.remove(row.id);
+                return;
+            }
+        }
+        row.handedOver(moved, database.now());
+    }
+
+    /** Gives another queue a copy of a row, unless it has the message already. */
+    void copy(MemoryUnhandledRow row, String heir) {
+        var key = row.messageOn(heir).key();
+        if (key != null && isWaiting(key)) return;
+        var copy = row.copy(++lastId, heir);
+        if (key != null) ids.put(MessageIdentity.of(key), copy.id);
+        rows.put(copy.id, copy);
+    }
+
+    /** The caller holds the lock of the database. */
+    List<Trouble> troubles(Instant now) {
+        var all = new ArrayList<Trouble>();
+        for (var row : rows.values()) {
+            if (row.state == State.DEAD)
+                all.add(TroubleKind.DEAD_LETTERS.at(
+                        row.queue(), 1, requireNonNull(row.failure).reason()));
+            else if (row.state == State.BEHIND) troubleBehind(row, now).ifPresent(all::add);
+            else if (row.state == State.RETRY && isFirst(row))
+                MemoryTroubles.ifLate(TroubleKind.RETRIES_STUCK, row.queue(), requireNonNull(row.dueAt), now)
+                        .forEach(all::add);
+        }
+        return all;
+    }
+
+    private Optional<Trouble> troubleBehind(MemoryUnhandledRow row, Instant now) {
+        var first = chain(row.queue(), requireNonNull(row.message.subject()))
+                .findFirst()
+                .orElse(row);
+        var age = Duration.between(row.publishedAt(), now);
+        if (first.state == State.DEAD) return Optional.of(TroubleKind.SUBJECTS_BLOCKED.at(row.queue(), 1, ""));
+        if (first.state == State.BEHIND) return Optional.of(TroubleKind.RETRIES_STUCK.at(row.queue(), 1, ""));
+        return Optional.of(TroubleKind.SUBJECTS_LATE.late(row.queue(), 1, age)).filter(late -> age.toMinutes() >= 10);
     }
 
     /** Makes the next waiting message of a subject due, if it is the first one now. */

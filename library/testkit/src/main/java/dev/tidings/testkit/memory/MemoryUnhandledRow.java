@@ -10,6 +10,7 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.deadletter.UnhandledViews.DeadLetterRow;
 import dev.tidings.internal.deadletter.UnhandledViews.FailureRow;
 import dev.tidings.internal.deadletter.UnhandledViews.MessageRow;
+import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.store.Failure;
@@ -168,6 +169,42 @@ final class MemoryUnhandledRow {
         token++;
         state = State.DISCARDED;
         discarded = new DeadLetter.Discard(reason, now);
+    }
+
+    /** Returns the message as another queue would have stored it. */
+    UnhandledMessage messageOn(String queue) {
+        var came = message.incoming();
+        var key = message.key();
+        return new UnhandledMessage(
+                new IncomingMessage(queue, came.exchange(), came.routingKey(), came.properties(), came.body()),
+                key == null ? null : new InboxKey(queue, key.source(), key.id(), key.time()),
+                message.type(),
+                message.subject(),
+                message.correlationId(),
+                message.blocks());
+    }
+
+    /** Ends the claims of the former queue. A message of a type that this queue did not know is due at once. */
+    void handedOver(UnhandledMessage moved, Instant now) {
+        boolean hasFailed = state == State.RETRY || state == State.DEAD;
+        if (hasFailed && failure != null && failure.reason().equals("unknown-type")) recalled(now);
+        if (!moved.queue().equals(queue())) token++;
+        message = moved;
+    }
+
+    MemoryUnhandledRow copy(long newId, String queue) {
+        var copy = new MemoryUnhandledRow(newId, messageOn(queue), cameAt);
+        copy.state = state;
+        copy.dueAt = dueAt;
+        copy.attempts = attempts;
+        copy.ended = ended;
+        copy.replays = replays;
+        copy.edited = edited;
+        copy.failure = failure;
+        copy.awaitsVersionSince = awaitsVersionSince;
+        copy.stack = stack;
+        copy.discarded = discarded;
+        return copy;
     }
 
     /** Returns the message for its handler, with the edited body if there is one. */

@@ -27,7 +27,7 @@ class InMemoryBrokerTest implements BrokerContract, OrderedQueueContract, Tempor
 
         broker.consume("twins", 1, received);
         broker.consume("twins", 1, received);
-        for (var text : List.of("one", "other")) broker.publish(BrokerSteps.message("", "twins", text));
+        for (var text : List.of("one", "other")) broker.publish(BrokerSteps.message("", "twins", text), null, true);
 
         BrokerSteps.eventually().until(() -> received.texts().equals(List.of("one", "other")));
         broker.close();

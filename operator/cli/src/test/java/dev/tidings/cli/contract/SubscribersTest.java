@@ -32,6 +32,7 @@ class SubscribersTest {
         var schema = UnhandledRows.fresh(parts).schema();
         var reads = new RecordContracts().describe(type, CloudEventsJson.format());
         PostgresStore.of(parts.dataSource(), schema)
+                .parts()
                 .announcements()
                 .replace(
                         "urn:shop",

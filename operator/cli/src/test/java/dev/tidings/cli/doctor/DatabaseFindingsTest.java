@@ -32,7 +32,7 @@ class DatabaseFindingsTest {
         var schema = parts.freshSchema();
         relay(parts, schema, 64);
         parts.execute("insert into %s.inbox_consumer values ('orders.queue', now())".formatted(schema));
-        PostgresStore.of(parts.dataSource(), schema).inbox().keep(Map.of(), Duration.ofDays(7));
+        PostgresStore.of(parts.dataSource(), schema).parts().inbox().keep(Map.of(), Duration.ofDays(7));
 
         var outcome = parts.atDatabase().doctor("--schema", schema);
 
@@ -242,8 +242,9 @@ class DatabaseFindingsTest {
     }
 
     private static void relay(Parts parts, String schema, int lanes) throws SQLException {
-        var leases = PostgresStore.of(parts.dataSource(), schema).outbox().lanes();
-        leases.renew("one", LEASE);
+        var leases =
+                PostgresStore.of(parts.dataSource(), schema).parts().outbox().lanes();
+        leases.renew("one", LEASE, true);
         assertThat(leases.take("one", lanes, LEASE)).hasSize(lanes);
     }
 

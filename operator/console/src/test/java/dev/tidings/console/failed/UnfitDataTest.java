@@ -103,7 +103,7 @@ class UnfitDataTest {
         try (var publisher = console.broker().connect()) {
             publisher.start();
             for (var message : messages)
-                publisher.publish(message).toCompletableFuture().join();
+                publisher.publish(message, null, true).toCompletableFuture().join();
         }
     }
 

@@ -6,7 +6,6 @@ import static dev.tidings.operations.access.EnvironmentVariables.KAFKA_SERVERS;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.operations.Service;
@@ -29,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class KafkaAccess {
     private static final String OR_DATABASE =
             " For a service that works without the shared topic, set " + EnvironmentVariables.DATABASE_URL + ".";
-
-    private static final Port<Broker, KafkaOperations.Source> OPERATIONS = new Port<>(KafkaOperations.Source.class, "");
 
     private final KafkaOperations.Source source;
     private final Supplier<List<Service>> services;
@@ -55,7 +52,7 @@ public final class KafkaAccess {
                     .properties(propertiesIn(environment.kafkaConfig()));
             var prefix = environment.kafkaPrefix();
             if (prefix != null) builder.prefix(prefix);
-            return new KafkaAccess(requireNonNull(OPERATIONS.in(builder.build())), List::of);
+            return requireNonNull(of(builder.build()));
         } catch (ConfigurationException e) {
             throw new UnreachableException("Kafka " + servers, "a setting is wrong", String.valueOf(e.getMessage()));
         }
@@ -63,8 +60,10 @@ public final class KafkaAccess {
 
     /** Returns the access with the settings of an application's broker; null if the broker is wrapped. */
     public static @Nullable KafkaAccess of(Broker broker) {
-        var source = OPERATIONS.in(broker);
-        return source == null ? null : new KafkaAccess(source, List::of);
+        // The host is the client itself, also behind a wrapper.
+        return broker.admin().host() instanceof KafkaOperations.Source source
+                ? new KafkaAccess(source, List::of)
+                : null;
     }
 
     /** Reads the file in the encoding of Kafka's own tools, so that one file serves both. */
@@ -96,8 +95,9 @@ public final class KafkaAccess {
     /** Returns new operations, which connect at their first call. The caller closes them. */
     public KafkaOperations open() {
         return source.operations(() -> services.get().stream()
-                .map(each -> requireNonNull(Port.NOTES.in(
-                        PostgresStore.of(each.database(), each.store().schema()).serviceRecords())))
+                .map(each -> PostgresStore.of(each.database(), each.store().schema())
+                        .parts()
+                        .notes())
                 .toList());
     }
 

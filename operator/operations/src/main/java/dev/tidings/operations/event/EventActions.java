@@ -1,14 +1,12 @@
 package dev.tidings.operations.event;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.tidings.eventstore.Projections.Differences;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.eventstore.SwitchResult;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
+import dev.tidings.postgres.internal.eventstore.JoinedSwitch;
 import java.sql.SQLException;
 import java.time.Duration;
 
@@ -69,7 +67,7 @@ public record EventActions(Service service, String who, String why) {
     public SwitchResult switchTo(String projection, Differences differences, Duration atMost) {
         var about = "projection " + projection + (differences == Differences.ACCEPTED ? ", differences accepted" : "");
         var action = new Action(who, "events switch", about, why);
-        return requireNonNull(Port.SWITCH.in(service.store().projections()))
+        return ((JoinedSwitch) service.store().projections())
                 .switchTo(projection, differences, atMost, transaction -> service.audit(transaction, action, 1));
     }
 

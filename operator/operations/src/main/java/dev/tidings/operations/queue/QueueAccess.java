@@ -1,8 +1,5 @@
 package dev.tidings.operations.queue;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.tidings.internal.ports.Port;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.BrokerAccess;
 import dev.tidings.operations.access.DatabaseAccess;
@@ -85,9 +82,7 @@ public interface QueueAccess {
     }
 
     private static QueueSession sessionOf(List<Broker> brokers) {
-        var admins = brokers.stream()
-                .map(each -> requireNonNull(Port.QUEUE_ADMIN.in(each)))
-                .toList();
+        var admins = brokers.stream().map(each -> each.admin().queues()).toList();
         return new QueueSession(brokers.getFirst().system(), admins, () -> brokers.forEach(Broker::close));
     }
 }

@@ -97,7 +97,7 @@ class CheckupTest {
                    case when n = 501 then 'order.placed' else 'page.seen' end, '', now() - interval '2 hours 1 minute', 'c', '{}'
               from generate_series(1, 501) n""");
 
-        assertThat(PostgresStore.of(source, schema).backlogs())
+        assertThat(PostgresStore.of(source, schema).parts().backlogs())
                 .extracting(backlog -> backlog.name() + " " + backlog.count())
                 .containsExactly("orders 1");
         assertThat(findings(TroubleKind.PROJECTION_BEHIND)).singleElement().satisfies(found -> {

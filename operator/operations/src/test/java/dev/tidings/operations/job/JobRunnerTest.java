@@ -113,6 +113,7 @@ class JobRunnerTest {
         auditRows(1, 401);
 
         PostgresStore.of(own.dataSource(), own.service().store().schema())
+                .parts()
                 .inbox()
                 .keep(Map.of(), Duration.ofDays(7));
 

@@ -13,7 +13,7 @@ import dev.tidings.internal.store.Schedule;
 import dev.tidings.internal.store.Unhandled;
 import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.store.Failure;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -43,17 +43,17 @@ final class FrozenStore extends ForwardingStore implements DisposableBean {
     FrozenStore(TestSchema schema) {
         super(schema.store());
         this.schema = schema;
-        var parts = schema.store().outbox();
+        var parts = schema.store().parts().outbox();
         var schedule = Ports.intercepted(Schedule.class, parts.schedule(), FrozenStore::scheduleLater);
         this.outbox = new OutboxParts(parts.outbox(), schedule, parts.lanes(), parts.records(), parts.signal());
-        var failed = schema.store().unhandled();
+        var failed = schema.store().parts().unhandled();
         this.unhandled = new Unhandled(
                 Ports.intercepted(UnhandledMessages.class, failed.messages(), FrozenStore::retryLater),
                 Ports.intercepted(Returns.class, failed.returns(), FrozenStore::retryLater));
-        this.sagas = Ports.intercepted(SagaStore.class, schema.store().sagaStore(), FrozenStore::wakeLater);
+        this.sagas = Ports.intercepted(SagaStore.class, schema.store().parts().sagaStore(), FrozenStore::wakeLater);
         var begin = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         this.recurrences = Ports.intercepted(
-                Recurrences.class, requireNonNull(schema.store().recurrences()), call -> {
+                Recurrences.class, requireNonNull(schema.store().parts().recurrences()), call -> {
                     var result = call.proceed();
                     return result instanceof Recurrences.Reading reading
                             ? new Recurrences.Reading(reading.position(), begin)

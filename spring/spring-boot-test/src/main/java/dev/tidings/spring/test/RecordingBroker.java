@@ -66,7 +66,8 @@ final class RecordingBroker extends ForwardingBroker implements TidingsListener 
 
     /** The broker in memory answers at once, so the lock is held only for a moment. */
     @Override
-    public synchronized CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+    public synchronized CompletionStage<PublishOutcome> publish(
+            OutgoingMessage message, @Nullable String key, boolean mustRoute) {
         publishes++;
         if (Thread.currentThread().equals(delivering)) return CompletableFuture.completedStage(arrive(message));
         if (discarding || keepsDeadLetter(message)) return CompletableFuture.completedStage(CONFIRMED);
@@ -81,7 +82,7 @@ final class RecordingBroker extends ForwardingBroker implements TidingsListener 
     }
 
     private PublishOutcome route(OutgoingMessage message) {
-        return super.publish(message).toCompletableFuture().join();
+        return super.publish(message, null, true).toCompletableFuture().join();
     }
 
     /** Without a store, dead letters go to a queue that nobody consumes. */

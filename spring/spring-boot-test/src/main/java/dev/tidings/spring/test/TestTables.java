@@ -170,11 +170,11 @@ final class TestTables {
 
     private int changeSagas(Connection connection, String which, BiFunction<KeptSaga, Instant, KeptSaga> change)
             throws SQLException {
-        var sagas = schema.store().sagaStore();
+        var sagas = schema.store().parts().sagaStore();
         var ids = texts(connection, which);
         for (var id : ids) {
             var locked = sagas.lock(connection, UUID.fromString(id));
-            var now = schema.store().outbox().schedule().now(connection);
+            var now = schema.store().parts().outbox().schedule().now(connection);
             if (locked != null) sagas.change(connection, change.apply(locked.saga(), now), null);
         }
         return ids.size();

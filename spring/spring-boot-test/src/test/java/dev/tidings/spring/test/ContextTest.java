@@ -103,7 +103,7 @@ class ContextTest {
                     .update();
         jdbc.sql("create schema " + old + "b").update();
         var real = PostgresStore.of(database, "real").migrate();
-        real.pauses().pause("real.queue", "a person");
+        real.parts().pauses().pause("real.queue", "a person");
         var before = schemas();
 
         withDatabase.withPropertyValues("tidings.store.schema=real").run(context -> {
@@ -112,7 +112,7 @@ class ContextTest {
             context.getBean(TestMessages.class).beginTest();
         });
 
-        assertThat(real.pauses().list()).hasSize(1);
+        assertThat(real.parts().pauses().list()).hasSize(1);
         assertThat(before).contains(old + "a");
         assertThat(schemas())
                 .containsExactlyInAnyOrderElementsOf(

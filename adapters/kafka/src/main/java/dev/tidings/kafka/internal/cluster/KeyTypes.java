@@ -31,9 +31,6 @@ public final class KeyTypes implements DeclaredTypes {
     private static final String CONSEQUENCE =
             ". A subject that has both types of keys can reach two partitions, and lose its order. Declare one type.";
 
-    private static final String NO_KEYS = "messages reach the adapter for Kafka without their keys, so those of a"
-            + " subject lose their order. A wrapper of the broker must forward all methods, also those with a default.";
-
     private final Cluster cluster;
     private final Map<String, String> declared = new ConcurrentHashMap<>();
     private final Set<String> recordedOnce = ConcurrentHashMap.newKeySet();
@@ -42,7 +39,6 @@ public final class KeyTypes implements DeclaredTypes {
     private final Map<String, String> mixed = new ConcurrentHashMap<>();
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
-    private volatile boolean lacksKeys;
 
     KeyTypes(Cluster cluster) {
         this.cluster = cluster;
@@ -74,14 +70,8 @@ public final class KeyTypes implements DeclaredTypes {
         declared.keySet().forEach(topic -> all.compute(topic, (name, none) -> withOtherService(name)));
         var troubles = new ArrayList<Trouble>();
         all.forEach((topic, text) -> troubles.add(TroubleKind.RISKY_SETUP.at(topic, 1, text + CONSEQUENCE)));
-        if (lacksKeys) troubles.add(TroubleKind.RISKY_SETUP.at("broker", 1, NO_KEYS));
-        return troubles;
-    }
 
-    /** Reports a publish that has no way to pass a key. A wrapper may hide the trouble too, but not the log. */
-    public void publishedWithoutKey() {
-        lacksKeys = true;
-        if (logged.add(NO_KEYS)) log.warn(NO_KEYS);
+        return troubles;
     }
 
     private @Nullable String withOtherService(String topic) {

@@ -175,7 +175,9 @@ class RefusedClientsTest {
     }
 
     private PublishOutcome publish(Broker broker, String text) {
-        return broker.publish(names.message(text)).toCompletableFuture().join();
+        return broker.publish(names.message(text), null, true)
+                .toCompletableFuture()
+                .join();
     }
 
     private static Broker brokerOf(String user, Map<String, Object> more) {

@@ -230,7 +230,7 @@ class MovedKeysTest {
     void a_running_publisher_without_the_shared_topic_follows() {
         var broker = SharedKafka.builder().prefix(topic).createTopics(false).build();
         brokers.add(broker);
-        HostedService.introduce(broker, false, null, List.of());
+        broker.admin().host().serve(new HostedService(null, Set.of(), Set.of(), Set.of(), true));
         broker.start();
         BrokerSteps.declared(broker, Topology.empty().exchange(topic));
         growTo(3);

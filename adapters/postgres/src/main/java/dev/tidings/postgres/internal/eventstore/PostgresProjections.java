@@ -5,7 +5,6 @@ import dev.tidings.eventstore.ProjectionStatus;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.eventstore.SwitchResult;
-import dev.tidings.internal.store.JoinedSwitch;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import java.sql.Connection;

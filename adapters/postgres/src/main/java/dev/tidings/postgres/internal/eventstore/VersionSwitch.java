@@ -7,7 +7,7 @@ import dev.tidings.eventstore.SwitchResult;
 import dev.tidings.eventstore.SwitchResult.Difference;
 import dev.tidings.eventstore.SwitchResult.Different;
 import dev.tidings.eventstore.SwitchResult.Switched;
-import dev.tidings.internal.store.JoinedSwitch.Companion;
+import dev.tidings.postgres.internal.eventstore.JoinedSwitch.Companion;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;

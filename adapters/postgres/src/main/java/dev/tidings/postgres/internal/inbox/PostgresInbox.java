@@ -1,8 +1,8 @@
 package dev.tidings.postgres.internal.inbox;
 
 import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.InboxKey;
-import dev.tidings.internal.store.TimedInbox;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
@@ -22,7 +22,7 @@ import org.postgresql.util.PSQLException;
 import org.postgresql.util.PSQLState;
 
 /** The inbox: one partition for each day of the messages' own times. */
-public final class PostgresInbox implements TimedInbox {
+public final class PostgresInbox implements Inbox {
 
     /** The error of an insert that waited for {@code inbox_rest} while its day got a partition. */
     private static final String MEANWHILE_ANOTHER_PARTITION = "23514";
@@ -125,13 +125,7 @@ public final class PostgresInbox implements TimedInbox {
     }
 
     @Override
-    public boolean add(Connection transaction, List<InboxKey> keys) throws SQLException {
-        return addMarked(transaction, keys, Map.of());
-    }
-
-    @Override
-    public boolean addMarked(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
-            throws SQLException {
+    public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
         var rows = new ArrayList<InboxKey>(keys.size());
         for (var key : keys) rows.addAll(InboxRows.of(key));
         boolean isOne = rows.size() == 1 && marks.isEmpty();

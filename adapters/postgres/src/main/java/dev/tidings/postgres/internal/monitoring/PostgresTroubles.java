@@ -1,7 +1,6 @@
 package dev.tidings.postgres.internal.monitoring;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.store.StoreInstances;
 import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
@@ -19,7 +18,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The function {@code troubles}, and rows of {@code instance_trouble}. */
-public final class PostgresTroubles implements TroubleRecords, StoreInstances {
+public final class PostgresTroubles implements TroubleRecords {
 
     /** Selects the queues for which the last audit has found missing messages, and the count. */
     public static final String MISSING = """
@@ -100,13 +99,13 @@ public final class PostgresTroubles implements TroubleRecords, StoreInstances {
     }
 
     @Override
-    public List<StoreInstances.Lease> leases() {
+    public List<Lease> leases() {
         return database.ask(connection -> {
             try (var statement = connection.prepareStatement(schema.in(LEASES));
                     var rows = statement.executeQuery()) {
-                var all = new ArrayList<StoreInstances.Lease>();
+                var all = new ArrayList<Lease>();
                 while (rows.next())
-                    all.add(new StoreInstances.Lease(
+                    all.add(new TroubleRecords.Lease(
                             rows.getString(1), rows.getTimestamp(2).toInstant()));
                 return all;
             }

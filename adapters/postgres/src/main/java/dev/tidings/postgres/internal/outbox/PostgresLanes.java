@@ -95,12 +95,7 @@ public final class PostgresLanes implements Lanes {
     }
 
     @Override
-    public Renewal renew(String owner, Duration lease) throws SQLException {
-        return renew(owner, lease, true).renewal();
-    }
-
-    @Override
-    public Share renew(String owner, Duration lease, boolean isBehind) throws SQLException {
+    public Renewal renew(String owner, Duration lease, boolean isBehind) throws SQLException {
         return database.call(connection -> {
             try (var statement = connection.prepareStatement(renew)) {
                 statement.setString(1, owner);
@@ -119,7 +114,7 @@ public final class PostgresLanes implements Lanes {
         return reservingOn;
     }
 
-    private Share share(PreparedStatement statement) throws SQLException {
+    private Renewal share(PreparedStatement statement) throws SQLException {
         int owners = 1;
         int share = 0;
         var held = new HashMap<Integer, Long>();
@@ -136,7 +131,7 @@ public final class PostgresLanes implements Lanes {
                 if (!rows.wasNull()) held.put(lane, rows.getLong("epoch"));
             }
         }
-        return new Share(new Renewal(held, owners), share);
+        return new Renewal(held, owners, share);
     }
 
     /** No broker can refuse the bytes that a dead sender has left in the network. */

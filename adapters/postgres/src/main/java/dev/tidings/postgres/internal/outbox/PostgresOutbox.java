@@ -5,11 +5,11 @@ import static dev.tidings.postgres.internal.outbox.PostgresOutboxRecords.longs;
 
 import dev.tidings.Correlation;
 import dev.tidings.internal.store.Lane;
+import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.Reservation;
 import dev.tidings.internal.store.Reservation.Purpose;
-import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
 import dev.tidings.postgres.internal.jdbc.Schema;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The writing side of the outbox. All messages of a call are inserted in one round trip. */
-public final class PostgresOutbox implements ReservingOutbox {
+public final class PostgresOutbox implements Outbox {
 
     /**
      * The transaction gets its own id before it draws the row's id, because arguments are evaluated first. So when

@@ -1,12 +1,10 @@
 package dev.tidings.postgres.internal.outbox;
 
 import dev.tidings.MessageProperties;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.OutboxRecord.Wait;
 import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.internal.store.PendingMessage;
-import dev.tidings.internal.store.RouteRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.KnownServers;
 import dev.tidings.postgres.internal.jdbc.Schema;
@@ -31,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The relay's side of the outbox. Each statement checks that the owner still has the lane, so a fenced relay changes
  * nothing. On another server, the ids of its claims may belong to other rows, so it changes nothing there either.
  */
-public final class PostgresOutboxRecords implements OutboxRecords, Port.Provider {
+public final class PostgresOutboxRecords implements OutboxRecords {
 
     private static final String CLAIM = """
         select *, {server} as server, {leased} as leased
@@ -83,13 +81,13 @@ public final class PostgresOutboxRecords implements OutboxRecords, Port.Provider
     private final String storeFloors;
     private final String takeFloors;
     private final OutboxWriters writers;
-    private final RouteRecords routes;
+
     private final KnownServers<String> servers = new KnownServers<>(); // by owner
 
     public PostgresOutboxRecords(Database database, Schema schema, Sequences sequences) {
         this.database = database;
         this.sequences = sequences;
-        this.routes = new PostgresRoutes(database, schema);
+
         this.claimNew = schema.in(KnownServers.in(CLAIM.replace("{leased}", "true")));
         this.claimBelow = schema.in(KnownServers.in(CLAIM.replace("{leased}", LEASED)));
         this.remove = schema.in(KnownServers.in(REMOVE));
@@ -99,11 +97,6 @@ public final class PostgresOutboxRecords implements OutboxRecords, Port.Provider
         this.storeFloors = schema.in(KnownServers.in(STORE_FLOORS));
         this.takeFloors = schema.in(KnownServers.in(TAKE_FLOORS));
         this.writers = new OutboxWriters(schema);
-    }
-
-    @Override
-    public <T> @Nullable T adapterPort(Class<T> port) {
-        return port == RouteRecords.class ? port.cast(routes) : null;
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.List;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The tables {@code outbox_route} and {@code outbox_unrouted}, as an instance uses them. */
-record PostgresRoutes(Database database, Schema schema) implements RouteRecords {
+public record PostgresRoutes(Database database, Schema schema) implements RouteRecords {
 
     private static final String REPORT = "select * from {schema}.outbox_routes_report(?::jsonb)";
     private static final String KEEP =

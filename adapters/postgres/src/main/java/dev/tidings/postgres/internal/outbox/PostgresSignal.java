@@ -75,24 +75,14 @@ public final class PostgresSignal implements OutboxSignal {
     }
 
     @Override
-    public void send() {
-        sendForLanes(ALL_LANES);
-    }
-
-    @Override
-    public void sendForLanes(long lanes) {
+    public void send(long lanes) {
         if (lanes == 0) wantsNoLanes.set(true);
         else wantedLanes.accumulateAndGet(lanes, (some, more) -> some | more);
         if (wanted.availablePermits() == 0) wanted.release();
     }
 
     @Override
-    public Listening listen(Runnable heard) {
-        return listenForLanes(lanes -> heard.run());
-    }
-
-    @Override
-    public Listening listenForLanes(LongConsumer heard) {
+    public Listening listen(LongConsumer heard) {
         var listener = new Listener(heard);
         var sender = BackgroundTask.of("tidings-signal-sender", environment, pauses(), new Sender(listener));
         listener.task.start();

@@ -6,17 +6,15 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.internal.background.BackgroundTask;
-import dev.tidings.internal.broker.KnownTopology;
-import dev.tidings.internal.broker.LocalDelivery;
+import dev.tidings.internal.broker.DeclaredTypes;
+import dev.tidings.internal.broker.HostedService;
 import dev.tidings.internal.broker.PrefetchWindow;
 import dev.tidings.internal.broker.Prefetches;
-import dev.tidings.internal.broker.QueueAdmin;
-import dev.tidings.internal.broker.QueueReaders;
-import dev.tidings.internal.broker.ReaderTags;
 import dev.tidings.internal.broker.Routing;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
@@ -52,6 +50,7 @@ public final class BrokerClient implements Broker {
     private final BrokerReader reader;
     private final BrokerWriter writer;
     private final List<BackgroundTask> tasks;
+    private final BrokerAdmin admin;
 
     public BrokerClient(Database database, BrokerTables tables) {
         this.database = database;
@@ -59,6 +58,16 @@ public final class BrokerClient implements Broker {
         this.reader = new BrokerReader(database, statements, state);
         this.writer = new BrokerWriter(database, statements, state, reader);
         this.tasks = List.of(writer.task(), reader.task(), new BrokerHeartbeat(tables, state, reader, writer).task());
+        this.admin = new BrokerAdmin(
+                new PostgresQueueAdmin(database, statements, reader.topology()),
+                new OneDatabase(),
+                reader.tags(),
+                new PostgresQueueReaders(database, statements, this),
+                prefetches,
+                writer,
+                DeclaredTypes.IGNORED,
+                HostedService.Host.INDIFFERENT,
+                reader.topology().known());
     }
 
     @Override
@@ -85,7 +94,7 @@ public final class BrokerClient implements Broker {
     }
 
     @Override
-    public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+    public CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
         return writer.publish(message);
     }
 
@@ -145,16 +154,13 @@ public final class BrokerClient implements Broker {
     }
 
     @Override
-    public <T> @Nullable T adapterPort(Class<T> port) {
-        if (port == KnownTopology.class) return port.cast(reader.topology().known());
-        if (port == Routing.class) return port.cast(new OneDatabase());
-        if (port == LocalDelivery.class) return port.cast(writer);
-        if (port == Prefetches.class) return port.cast(prefetches);
-        if (port == ReaderTags.class) return port.cast(reader.tags());
-        if (port == QueueReaders.class) return port.cast(new PostgresQueueReaders(database, statements, this));
-        return port == QueueAdmin.class
-                ? port.cast(new PostgresQueueAdmin(database, statements, reader.topology()))
-                : null;
+    public BrokerAdmin admin() {
+        return admin;
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return Set.of(Capability.QUEUE_ORDER, Capability.SHARED_MESSAGES, Capability.REDELIVERY_ON_DISCONNECT);
     }
 
     /** By default each service keeps its queues in its own database, where no other service finds them. */

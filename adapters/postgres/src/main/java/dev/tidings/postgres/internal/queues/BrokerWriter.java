@@ -129,6 +129,11 @@ final class BrokerWriter implements BackgroundTask.Pass, LocalDelivery {
     }
 
     @Override
+    public boolean isPossible() {
+        return true;
+    }
+
+    @Override
     public void confirmNow() {
         if (!isHurried.getAndSet(true)) task.wake();
     }

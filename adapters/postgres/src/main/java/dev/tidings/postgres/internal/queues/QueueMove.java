@@ -119,7 +119,7 @@ public record QueueMove(Database database, Schema schema, Broker target) {
     }
 
     private void move(Connection connection, Row row) throws SQLException {
-        var outcome = answerOf(target.publish(row.message()));
+        var outcome = answerOf(target.publish(row.message(), null, true));
         if (!(outcome instanceof PublishOutcome.Confirmed))
             throw new NotPublishedException(
                     "move " + row.message() + ": " + outcome + "; it stays in PostgreSQL with the later messages");

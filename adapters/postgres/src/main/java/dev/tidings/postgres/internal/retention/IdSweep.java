@@ -1,5 +1,6 @@
 package dev.tidings.postgres.internal.retention;
 
+import dev.tidings.internal.retention.Horizon;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -56,7 +57,7 @@ final class IdSweep implements PostgresRetention.Sweep {
         try (var statement = transaction.prepareStatement(delete)) {
             for (var key : page) {
                 last = key;
-                if (!PostgresRetention.isBefore(key.get(table.id()), horizon)) continue;
+                if (!Horizon.isBefore(key.get(table.id()), horizon)) continue;
                 for (int i = 0; i < key.size(); i++) statement.setString(i + 1, key.get(i));
                 statement.addBatch();
             }

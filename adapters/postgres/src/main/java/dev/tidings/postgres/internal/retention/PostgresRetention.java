@@ -1,6 +1,5 @@
 package dev.tidings.postgres.internal.retention;
 
-import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.store.Retention;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
@@ -11,7 +10,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes old sagas, answers and append ids. It walks along the primary keys, so writers pay for no further index.
@@ -72,12 +70,6 @@ public final class PostgresRetention implements Retention {
                 }
             }
         });
-    }
-
-    /** Returns whether the id itself shows that it is older than the horizon. */
-    static boolean isBefore(@Nullable String id, Instant horizon) {
-        var born = id == null ? null : Horizon.timeOf(id);
-        return born != null && born.isBefore(horizon);
     }
 
     /** Returns a UUID that sorts before each UUIDv7 from this time on. */

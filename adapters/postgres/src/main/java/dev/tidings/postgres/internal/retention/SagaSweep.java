@@ -1,5 +1,6 @@
 package dev.tidings.postgres.internal.retention;
 
+import dev.tidings.internal.retention.Horizon;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
@@ -64,7 +65,7 @@ final class SagaSweep implements PostgresRetention.Sweep {
                 for (; rows.next(); read++) {
                     last = rows.getObject(1, UUID.class);
                     if (!rows.getBoolean(2)) continue;
-                    (PostgresRetention.isBefore(rows.getString(3), horizon) ? deleted : emptied).add(last);
+                    (Horizon.isBefore(rows.getString(3), horizon) ? deleted : emptied).add(last);
                 }
             }
         }

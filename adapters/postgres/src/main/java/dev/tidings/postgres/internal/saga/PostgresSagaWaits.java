@@ -1,7 +1,7 @@
 package dev.tidings.postgres.internal.saga;
 
 import dev.tidings.internal.store.SagaStore.Definition;
-import dev.tidings.internal.store.VersionedWaits;
+import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.IndexedQuery;
 import dev.tidings.postgres.internal.jdbc.Schema;
@@ -21,14 +21,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Rows of {@code saga_wait}, {@code saga_event} and {@code saga_wait_step}. The functions explain their locks. */
-public final class PostgresSagaWaits implements VersionedWaits {
+public final class PostgresSagaWaits implements SagaWaits {
 
     private static final String OPEN = "select {schema}.saga_wait_open(?, ?, ?, ?, ?, ?::timestamptz)";
-    private static final String NEXT = "select * from {schema}.saga_event_next(?, ?, ?)";
     private static final String CLOSE = "select {schema}.saga_wait_close(?, ?, ?)";
     private static final String KEEP = "select {schema}.saga_event_keep(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     private static final String WAITERS = "select * from {schema}.saga_waiters(?, ?, ?, ?, ?)";
-    private static final String NEWEST = "select {schema}.saga_wait_version(?)";
     private static final String FORGET = "select {schema}.saga_event_forget(?)";
 
     /** All instances lock the rows in the same order. */
@@ -48,7 +46,7 @@ public final class PostgresSagaWaits implements VersionedWaits {
     private static final String CAUGHT_UP =
             "delete from {schema}.saga_wait_step where name = ? and version = ? and step = ''";
 
-    private static final String NEXT_OF = """
+    private static final String NEXT = """
             select b.is_behind, e.*
               from (select exists (select from {schema}.saga_wait_step where name = ? and version = ? and step = '')) b (is_behind)
               left join {schema}.saga_event_next(?, ?, ?) e on true""";
@@ -101,14 +99,6 @@ public final class PostgresSagaWaits implements VersionedWaits {
     }
 
     @Override
-    public @Nullable Kept next(Connection transaction, UUID saga, String step, long after) throws SQLException {
-        try (var statement = prepare(transaction, NEXT, saga, step, after);
-                var row = statement.executeQuery()) {
-            return row.next() ? kept(row) : null;
-        }
-    }
-
-    @Override
     public void close(Connection transaction, UUID saga, String step, long counted) throws SQLException {
         try (var statement = prepare(transaction, CLOSE, saga, step, counted)) {
             statement.execute();
@@ -152,12 +142,7 @@ public final class PostgresSagaWaits implements VersionedWaits {
     }
 
     @Override
-    public void announce(List<Declared> steps) throws SQLException {
-        announceAndFindBehind(steps);
-    }
-
-    @Override
-    public List<Definition> announceAndFindBehind(List<Declared> steps) throws SQLException {
+    public List<Definition> announce(List<Declared> steps) throws SQLException {
         return database.call(connection -> {
             try (var statement = prepare(
                             connection,
@@ -170,16 +155,6 @@ public final class PostgresSagaWaits implements VersionedWaits {
                 var behind = new ArrayList<Definition>();
                 while (rows.next()) behind.add(new Definition(rows.getString(1), rows.getInt(2)));
                 return behind;
-            }
-        });
-    }
-
-    @Override
-    public int newestVersion(String saga) throws SQLException {
-        return database.call(connection -> {
-            try (var statement = prepare(connection, NEWEST, saga);
-                    var row = statement.executeQuery()) {
-                return row.next() ? row.getInt(1) : 0;
             }
         });
     }
@@ -218,8 +193,8 @@ public final class PostgresSagaWaits implements VersionedWaits {
     }
 
     @Override
-    public Next nextOf(Connection transaction, UUID saga, Declared step, long after) throws SQLException {
-        try (var statement = prepare(transaction, NEXT_OF, step.saga(), step.version(), saga, step.step(), after);
+    public Next next(Connection transaction, UUID saga, Declared step, long after) throws SQLException {
+        try (var statement = prepare(transaction, NEXT, step.saga(), step.version(), saga, step.step(), after);
                 var row = statement.executeQuery()) {
             row.next();
             return new Next(row.getString("key") == null ? null : kept(row), row.getBoolean("is_behind"));

@@ -50,7 +50,7 @@ public final class PostgresChanges implements ChangeRecords {
     private final Database database;
     private final Schema schema;
 
-    PostgresChanges(Database database, Schema schema) {
+    public PostgresChanges(Database database, Schema schema) {
         this.database = database;
         this.schema = schema;
     }

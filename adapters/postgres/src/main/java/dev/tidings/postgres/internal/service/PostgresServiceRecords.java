@@ -1,22 +1,15 @@
 package dev.tidings.postgres.internal.service;
 
-import dev.tidings.internal.broker.BrokerNotes;
-import dev.tidings.internal.broker.TopologyRecords;
-import dev.tidings.internal.ports.Port;
-import dev.tidings.internal.store.ArchiveRecords;
-import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.ServiceRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
-import dev.tidings.postgres.internal.outbox.PostgresArchive;
 import java.net.URI;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -24,7 +17,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * Rows of the {@link #TABLES}. The driver sends all statements of a call at once, as one transaction. So an instance
  * that hangs holds no lock.
  */
-public final class PostgresServiceRecords implements ServiceRecords, Port.Provider {
+public final class PostgresServiceRecords implements ServiceRecords {
 
     /** A service runs without rights on these tables. */
     public static final List<String> TABLES =
@@ -107,14 +100,6 @@ public final class PostgresServiceRecords implements ServiceRecords, Port.Provid
                 return statement.execute();
             }
         });
-    }
-
-    @Override
-    public <T> @Nullable T adapterPort(Class<T> port) {
-        if (port == BrokerNotes.class) return port.cast(new PostgresBrokerNotes(database, schema));
-        if (port == TopologyRecords.class) return port.cast(new PostgresTopology(database, schema));
-        if (port == ArchiveRecords.class) return port.cast(new PostgresArchive(database, schema));
-        return port == ChangeRecords.class ? port.cast(new PostgresChanges(database, schema)) : null;
     }
 
     /** Returns none to a role whose grants are older than the table, so that its commands keep working. */

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.fixtures.store.StoreContract;
 import dev.tidings.postgres.fixtures.OwnSchema;
 import dev.tidings.postgres.fixtures.SharedDatabase;
-import dev.tidings.testkit.contract.store.StoreContract;
-import dev.tidings.testkit.contract.store.StoreFixture;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import java.lang.reflect.InvocationTargetException;
 import java.sql.SQLException;
 import java.util.stream.Stream;

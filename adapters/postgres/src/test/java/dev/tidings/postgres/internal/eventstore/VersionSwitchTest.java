@@ -1,7 +1,7 @@
 package dev.tidings.postgres.internal.eventstore;
 
-import static dev.tidings.testkit.contract.store.StoreSteps.begin;
-import static dev.tidings.testkit.contract.store.StoreSteps.meanwhile;
+import static dev.tidings.fixtures.store.StoreSteps.begin;
+import static dev.tidings.fixtures.store.StoreSteps.meanwhile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -247,7 +247,10 @@ class VersionSwitchTest {
     }
 
     private SwitchResult switchOn(OneSession session) {
-        return PostgresStore.of(session.pool(), schema.name()).projections().switchTo("v2", Differences.REFUSED, LONG);
+        return PostgresStore.of(session.pool(), schema.name())
+                .parts()
+                .projections()
+                .switchTo("v2", Differences.REFUSED, LONG);
     }
 
     private Connection batchOf(String version) throws SQLException {

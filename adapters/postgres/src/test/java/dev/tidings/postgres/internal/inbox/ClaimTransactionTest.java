@@ -39,7 +39,7 @@ class ClaimTransactionTest {
     @ValueSource(strings = {"TRANSACTION_READ_COMMITTED", "TRANSACTION_SERIALIZABLE"})
     void a_writer_that_begins_between_the_look_and_the_claim_keeps_its_gap_open(String level) throws SQLException {
         var pool = world.pool(settings -> settings.setTransactionIsolation(level));
-        var outbox = PostgresStore.of(intercepted(pool), world.schema()).outbox();
+        var outbox = PostgresStore.of(intercepted(pool), world.schema()).parts().outbox();
         long epoch = requireNonNull(
                 outbox.lanes().take("me", Lane.COUNT, Mover.LEASE).get(0));
         var searching = List.of(new Position(0, epoch, 1, List.of(), new Sweep(0, 1)));
@@ -90,7 +90,7 @@ class ClaimTransactionTest {
     @ValueSource(strings = {"TRANSACTION_READ_COMMITTED", "TRANSACTION_SERIALIZABLE"})
     void a_claim_on_another_server_ends_the_leases(String level) throws SQLException {
         var pool = world.pool(settings -> settings.setTransactionIsolation(level));
-        var outbox = PostgresStore.of(intercepted(pool), world.schema()).outbox();
+        var outbox = PostgresStore.of(intercepted(pool), world.schema()).parts().outbox();
         outbox.lanes().take("me", Lane.COUNT, Mover.LEASE);
         var limit = new Limit(10, 1_000);
         outbox.records().claim("me", List.of(), limit);
@@ -98,7 +98,7 @@ class ClaimTransactionTest {
 
         assertThatThrownBy(() -> outbox.records().claim("me", List.of(), limit)).hasMessageContaining("another server");
 
-        assertThat(outbox.lanes().renew("me", Mover.LEASE).held().size()).isZero();
+        assertThat(outbox.lanes().renew("me", Mover.LEASE, true).held().size()).isZero();
     }
 
     private void write(Connection connection) throws SQLException {

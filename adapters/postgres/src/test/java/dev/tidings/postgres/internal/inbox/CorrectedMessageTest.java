@@ -75,7 +75,10 @@ class CorrectedMessageTest {
         try (var publisher = broker.connect()) {
             publisher.start();
             publisher
-                    .publish(new OutgoingMessage("", "seats", MessageProperties.none(), body.getBytes(UTF_8)))
+                    .publish(
+                            new OutgoingMessage("", "seats", MessageProperties.none(), body.getBytes(UTF_8)),
+                            null,
+                            true)
                     .toCompletableFuture()
                     .join();
         }

@@ -140,7 +140,7 @@ class HeldPartitionTest {
             statement.execute(
                     "alter table %1$s.inbox attach partition %1$s.by_hand for values from ('2100-01-01') to ('2100-02-01')"
                             .formatted(world.schema()));
-            var added = meanwhile.submit(() -> world.store().inbox().add(handler, List.of(key)));
+            var added = meanwhile.submit(() -> world.store().inbox().add(handler, List.of(key), Map.of()));
             await().until(() -> world.count(
                             "select count(*) from pg_locks where not granted and relation = '{schema}.inbox_rest'::regclass")
                     == 1);
@@ -174,7 +174,8 @@ class HeldPartitionTest {
                         try (var statement = connection.createStatement()) {
                             statement.execute("set lock_timeout = '10s'");
                         }
-                        assertThat(inbox.add(connection, List.of(key))).isTrue();
+                        assertThat(inbox.add(connection, List.of(key), Map.of()))
+                                .isTrue();
                         lookOften(connection);
                         try (var statement = connection.createStatement()) {
                             statement.execute("reset lock_timeout");

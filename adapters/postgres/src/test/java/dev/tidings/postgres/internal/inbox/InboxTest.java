@@ -69,6 +69,7 @@ class InboxTest {
     void frozen_partitions_stay_as_they_are_and_duplicates_are_detected() throws Exception {
         var inbox = PostgresStore.of(world.dataSource(), world.schema())
                 .withFrozenPartitions()
+                .parts()
                 .inbox();
         world.execute("select {schema}.inbox_add_day('2026-01-01')");
         var today = List.of(key("m1", Instant.now()));
@@ -77,10 +78,10 @@ class InboxTest {
 
         assertThat(days(world.schema())).containsExactly("inbox_20260101");
         try (var connection = world.dataSource().getConnection()) {
-            assertThat(inbox.add(connection, today)).isTrue();
-            assertThat(inbox.add(connection, today)).isFalse();
+            assertThat(inbox.add(connection, today, Map.of())).isTrue();
+            assertThat(inbox.add(connection, today, Map.of())).isFalse();
             world.store().inbox().keep(Map.of(), WEEK);
-            assertThat(inbox.add(connection, today)).isFalse();
+            assertThat(inbox.add(connection, today, Map.of())).isFalse();
         }
     }
 
@@ -150,7 +151,7 @@ class InboxTest {
         var inbox = world.store().inbox();
         var tomorrow = key("m1", Instant.now().plus(1, ChronoUnit.DAYS));
         try (var connection = world.dataSource().getConnection()) {
-            assertThat(inbox.add(connection, List.of(tomorrow))).isTrue();
+            assertThat(inbox.add(connection, List.of(tomorrow), Map.of())).isTrue();
         }
         assertThat(world.count("select count(*) from {schema}.inbox_rest")).isEqualTo(1);
 

@@ -81,7 +81,7 @@ class MessageIdentityTest {
     @Test
     void a_copy_has_no_effect_while_the_key_moves_to_a_new_partition() throws Exception {
         var tidings = world.start(application ->
-                application.store(world.store().withFrozenPartitions()).subscribe(moves));
+                application.store(world.postgresStore().withFrozenPartitions()).subscribe(moves));
         var original = tidings.publisher().publish(CHAIR);
         assertThat(effectsWhenIdle()).isOne();
 
@@ -111,7 +111,7 @@ class MessageIdentityTest {
             for (var time : List.of(Instant.now().minusSeconds(60), Instant.now())) {
                 var properties = new MessageProperties(
                         "application/cloudevents+json", null, null, null, null, null, null, time, Map.of());
-                other.publish(new OutgoingMessage("", QUEUE, properties, body))
+                other.publish(new OutgoingMessage("", QUEUE, properties, body), null, true)
                         .toCompletableFuture()
                         .join();
             }
@@ -203,7 +203,9 @@ class MessageIdentityTest {
 
     private boolean add(String id, Instant time) throws Exception {
         try (var connection = world.dataSource().getConnection()) {
-            return world.store().inbox().add(connection, List.of(new InboxKey(QUEUE, URI.create("/any"), id, time)));
+            return world.store()
+                    .inbox()
+                    .add(connection, List.of(new InboxKey(QUEUE, URI.create("/any"), id, time)), Map.of());
         }
     }
 

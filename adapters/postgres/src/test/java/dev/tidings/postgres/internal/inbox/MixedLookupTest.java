@@ -30,7 +30,7 @@ class MixedLookupTest {
             select {schema}.inbox_add_day(current_date - n) from generate_series(0, 9) n;
             insert into {schema}.inbox select 'q', 'urn:x', 'id' || n, now() - n * interval '1 day' from generate_series(0, 9) n""");
         var pool = world.pool(settings -> settings.setMaximumPoolSize(1));
-        var inbox = PostgresStore.of(pool, world.schema()).inbox();
+        var inbox = PostgresStore.of(pool, world.schema()).parts().inbox();
         var messages = new ArrayList<Sought>();
         for (int number = 10; number < 60; number++) {
             var id = "019b5a00-0000-7800-8000-0000000000" + number;

@@ -310,8 +310,14 @@ class OrderTest {
                         .formatted(id, type, subject, Instant.now(), data);
         var stranger = world.broker().connect();
         stranger.start();
-        stranger.publish(new OutgoingMessage(
-                "", QUEUE, MessageProperties.none().contentType("application/cloudevents+json"), body.getBytes(UTF_8)));
+        stranger.publish(
+                new OutgoingMessage(
+                        "",
+                        QUEUE,
+                        MessageProperties.none().contentType("application/cloudevents+json"),
+                        body.getBytes(UTF_8)),
+                null,
+                true);
     }
 
     private Tidings start(Subscription subscription, MessageHandler<Moved> handler) {

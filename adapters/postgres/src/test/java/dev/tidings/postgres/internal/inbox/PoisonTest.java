@@ -45,8 +45,8 @@ class PoisonTest {
         stranger.start();
         for (var body : List.of(
                 "{\"id\":", "\u0000", "[".repeat(10_000), "{\"type\":\"thing.moved\",\"id\":\"1\",\"data\":{}}"))
-            stranger.publish(new OutgoingMessage("", QUEUE, properties, body.getBytes(UTF_8)));
-        stranger.publish(new OutgoingMessage("", QUEUE, properties, new byte[5 << 20]));
+            stranger.publish(new OutgoingMessage("", QUEUE, properties, body.getBytes(UTF_8)), null, true);
+        stranger.publish(new OutgoingMessage("", QUEUE, properties, new byte[5 << 20]), null, true);
 
         await().until(() -> unhandled("state = 'DEAD'") == 5);
         assertThat(unhandled("reason in ('malformed', 'invalid-data', 'too-large', 'too-deep')"))
@@ -75,9 +75,9 @@ class PoisonTest {
         var stranger = world.broker().connect();
         stranger.start();
 
-        stranger.publish(new OutgoingMessage("", QUEUE, properties, moved("1")));
+        stranger.publish(new OutgoingMessage("", QUEUE, properties, moved("1")), null, true);
         await().until(() -> world.broker().waiting(QUEUE + ".dlq") == 1);
-        stranger.publish(new OutgoingMessage("", QUEUE, properties, moved("2")));
+        stranger.publish(new OutgoingMessage("", QUEUE, properties, moved("2")), null, true);
         await().until(() -> attempts.get() == 2);
         world.broker().dropConnections();
         again.countDown();
@@ -98,7 +98,7 @@ class PoisonTest {
         var properties = MessageProperties.none().contentType("application/cloudevents+json");
         var stranger = world.broker().connect();
         stranger.start();
-        stranger.publish(new OutgoingMessage("", QUEUE, properties, body.getBytes(UTF_8)));
+        stranger.publish(new OutgoingMessage("", QUEUE, properties, body.getBytes(UTF_8)), null, true);
         await().until(() -> unhandled("state = 'DEAD' and reason = 'invalid-data'") == 1);
         world.execute("update {schema}.inbox_horizon set forgotten_before = now()");
 

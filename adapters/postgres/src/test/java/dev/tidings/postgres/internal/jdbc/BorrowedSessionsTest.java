@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Subscription;
+import dev.tidings.fixtures.store.StoreContract;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.fixtures.Moved;
 import dev.tidings.postgres.fixtures.OwnSchema;
 import dev.tidings.postgres.fixtures.SharedDatabase;
-import dev.tidings.testkit.contract.store.StoreContract;
-import dev.tidings.testkit.contract.store.StoreFixture;
 import dev.tidings.testkit.crash.TidingsTest;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

@@ -93,7 +93,8 @@ class DatabaseRestartTest {
 
             await().until(() -> handled.get() >= wanted && broker.waiting(QUEUE) == 0);
             await().ignoreExceptions()
-                    .until(() -> PostgresStore.of(pool).outboxView().status().pending() == 0);
+                    .until(() ->
+                            PostgresStore.of(pool).parts().outboxView().status().pending() == 0);
             tidings.stopConsuming();
             try (var connection = pool.getConnection();
                     var row = connection

@@ -176,7 +176,7 @@ public class FailoverTest {
                         (message, tx) -> Mover.effect(tx, message.data().number()));
         try (var mover = new Mover(store, builder -> builder.subscribe(effects))) {
             servers.stopPrimary();
-            await().untilAsserted(() -> assertThat(catchThrowable(store.troubles()::find))
+            await().untilAsserted(() -> assertThat(catchThrowable(store.parts().troubles()::find))
                     .hasMessageContaining("standby")
                     .hasMessageContaining("targetServerType=primary"));
             for (long number : numbers(1, 20)) mover.tidings().publisher().publish(new Moved("chair", number));
@@ -194,7 +194,7 @@ public class FailoverTest {
         servers.cutOffStandby();
         servers.stopPrimary();
 
-        assertThat(PostgresStore.of(servers.pool("")).backlogs()).isEmpty();
+        assertThat(PostgresStore.of(servers.pool("")).parts().backlogs()).isEmpty();
     }
 
     private void awaitEmptyOutbox(Mover mover, long last) {

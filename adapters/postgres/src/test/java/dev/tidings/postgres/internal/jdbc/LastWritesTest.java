@@ -24,6 +24,7 @@ import java.net.URI;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -70,8 +71,11 @@ class LastWritesTest {
                     world.effect(tx::connection, thing, "any");
                     for (int i = 0; i < published; i++) tx.publish(new Placed("for " + thing, i, false));
                     if (thing.equals("copied"))
-                        store.transactions()
-                                .call(other -> store.inbox().add(other.get(), List.of(InboxKey.of(QUEUE, message))));
+                        store.parts()
+                                .transactions()
+                                .call(other -> store.parts()
+                                        .inbox()
+                                        .add(other.get(), List.of(InboxKey.of(QUEUE, message)), Map.of()));
                 })));
 
         tidings.publisher().publishAll(List.of(new Moved("copied", 1), new Moved("chair", 1)));
@@ -125,8 +129,8 @@ class LastWritesTest {
     void a_wrapper_of_the_pool_still_sees_the_commit() {
         var commits = new UncertainCommits(world.dataSource());
         var store = PostgresStore.of(commits.dataSource(), world.schema());
-        var tidings = world.start(
-                application -> application.transactions(store.transactions()).types(Moved.class));
+        var tidings = world.start(application ->
+                application.transactions(store.parts().transactions()).types(Moved.class));
         commits.loseNext(1);
 
         assertThatThrownBy(() -> move(tidings, 1)).isInstanceOf(UnconfirmedException.class);
@@ -176,7 +180,7 @@ class LastWritesTest {
         var key = new InboxKey(QUEUE, URI.create("urn:tidings:test"), "any", Instant.now());
 
         assertThatThrownBy(() -> store.transactions().call(tx -> {
-                    store.inbox().add(tx.get(), List.of(key));
+                    store.inbox().add(tx.get(), List.of(key), Map.of());
                     return LastWrites.held(tx.get(), () -> {
                         requireNonNull(HeldWrites.of(tx.get()))
                                 .add("select ?", (statement, before) -> before, () -> "unbound");
@@ -212,7 +216,7 @@ class LastWritesTest {
         var key = new InboxKey(
                 QUEUE, URI.create("urn:tidings:test"), UUID.randomUUID().toString(), Instant.now());
         tidings.inTransaction(tx -> {
-            world.store().inbox().add(tx.connection(), List.of(key));
+            world.store().inbox().add(tx.connection(), List.of(key), Map.of());
             world.effect(tx::connection, "chair", "any");
             for (int i = 0; i < events; i++) tx.publish(new Moved("chair", i));
         });

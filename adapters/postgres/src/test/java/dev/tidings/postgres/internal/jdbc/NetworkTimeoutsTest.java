@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -75,8 +76,8 @@ class NetworkTimeoutsTest {
         var store = PostgresStore.of(session.pool(), shared.get().name());
         var key = new InboxKey("moves.queue", URI.create("/any"), "x", Instant.now());
 
-        store.transactions().call(tx -> store.inbox().add(tx.get(), List.of(key)));
-        store.transactions().call(tx -> tx.get().getAutoCommit());
+        store.parts().transactions().call(tx -> store.parts().inbox().add(tx.get(), List.of(key), Map.of()));
+        store.parts().transactions().call(tx -> tx.get().getAutoCommit());
 
         assertThat(atCommit).containsExactly(20_000, 600_000);
     }

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -111,16 +112,16 @@ class SilentConnectionsTest {
         var store = PostgresStore.of(new UncertainCommits(pool).dataSource(), world.schema());
         var key = new InboxKey("effects.queue", URI.create("urn:tidings:test"), "chair", Instant.EPOCH);
 
-        assertThatThrownBy(() -> store.transactions().call(tx -> {
+        assertThatThrownBy(() -> store.parts().transactions().call(tx -> {
                     world.effect(tx, "chair", "mover");
                     line.silenceAt(".inbox (");
                     tx.get().setNetworkTimeout(Runnable::run, 100);
-                    return LastWrites.held(tx.get(), () -> store.inbox().add(tx.get(), List.of(key)));
+                    return LastWrites.held(tx.get(), () -> store.parts().inbox().add(tx.get(), List.of(key), Map.of()));
                 }))
                 .isInstanceOf(UnavailableException.class)
                 .isNotInstanceOf(UnconfirmedException.class);
 
-        await().until(() -> store.outboxView().waiting(1) == 0 // each call of the store ends such sessions
+        await().until(() -> store.parts().outboxView().waiting(1) == 0 // each call of the store ends such sessions
                 && world.count("select count(*) from pg_locks where relation = '{schema}.effect'::regclass") == 0);
     }
 

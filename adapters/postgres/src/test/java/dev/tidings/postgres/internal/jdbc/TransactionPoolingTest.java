@@ -22,6 +22,7 @@ import dev.tidings.postgres.fixtures.OwnSchema;
 import dev.tidings.postgres.fixtures.PrivatePgBouncer;
 import dev.tidings.postgres.fixtures.SharedDatabase;
 import dev.tidings.postgres.fixtures.World;
+import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -150,14 +151,15 @@ class TransactionPoolingTest {
     @Test
     void an_instance_that_cannot_listen_still_signals_to_others() throws Exception {
         var heard = new AtomicInteger();
-        var pooled = PostgresStore.of(pool).outbox().signal();
-        var listening = PostgresStore.of(direct).listeningOn(direct).outbox().signal();
+        var pooled = PostgresStore.of(pool).parts().outbox().signal();
+        var listening =
+                PostgresStore.of(direct).listeningOn(direct).parts().outbox().signal();
 
-        var here = listening.listen(heard::incrementAndGet);
-        var there = pooled.listen(() -> {});
+        var here = listening.listen(named -> heard.incrementAndGet());
+        var there = pooled.listen(named -> {});
         try {
             await().until(() -> {
-                pooled.send();
+                pooled.send(-1);
                 return heard.get() > 10;
             });
         } finally {
@@ -211,7 +213,7 @@ class TransactionPoolingTest {
         }
     }
 
-    private Tidings start(PostgresStore store, UnaryOperator<Tidings.Builder> application) {
+    private Tidings start(Store store, UnaryOperator<Tidings.Builder> application) {
         var tidings = application
                 .apply(Tidings.builder()
                         .source("urn:tidings:test")

@@ -31,7 +31,7 @@ class TroubleNotesTest {
 
     private void note(String instance, Duration validity, String... reasons) {
         var troubles = Stream.of(reasons).map(reason -> new Trouble("tick-fails", "report", 1, null, reason));
-        store().troubles().note(instance, troubles.toList(), validity);
+        store().parts().troubles().note(instance, troubles.toList(), validity);
     }
 
     private List<String> notes() {

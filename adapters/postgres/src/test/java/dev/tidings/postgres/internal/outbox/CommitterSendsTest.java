@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -115,10 +116,11 @@ class CommitterSendsTest {
     private Tidings startSending(UnaryOperator<Tidings.Builder> application) {
         var broker = new ForwardingBroker(world.broker().connect()) {
             @Override
-            public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+            public CompletionStage<PublishOutcome> publish(
+                    OutgoingMessage message, @Nullable String key, boolean mustRoute) {
                 var confirm = confirms;
                 sent.add(message.properties());
-                return super.publish(message).thenCombine(confirm, (outcome, any) -> outcome);
+                return super.publish(message, key, mustRoute).thenCombine(confirm, (outcome, any) -> outcome);
             }
         };
         var tidings = world.start(broker, builder -> application.apply(builder.types(Moved.class)));

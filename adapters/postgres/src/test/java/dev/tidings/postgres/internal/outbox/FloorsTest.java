@@ -14,7 +14,7 @@ import dev.tidings.postgres.fixtures.DeadRows;
 import dev.tidings.postgres.fixtures.Mover;
 import dev.tidings.postgres.fixtures.World;
 import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;

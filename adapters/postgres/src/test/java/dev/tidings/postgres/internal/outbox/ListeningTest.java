@@ -1,6 +1,6 @@
 package dev.tidings.postgres.internal.outbox;
 
-import static dev.tidings.testkit.contract.store.StoreSteps.forAWhile;
+import static dev.tidings.fixtures.store.StoreSteps.forAWhile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -61,12 +61,13 @@ class ListeningTest {
     void a_direct_listener_hears_each_signal() {
         var signal = PostgresStore.of(pooled.pool(), world.schema())
                 .listeningOn(direct.pool())
+                .parts()
                 .outbox()
                 .signal();
         listen(signal);
         assertThat(pooled.calls("createStatement")).isZero();
 
-        signal.send();
+        signal.send(-1);
 
         await().until(() -> heard.get() == 2);
     }
@@ -75,12 +76,12 @@ class ListeningTest {
     void a_signal_carries_its_lanes() {
         var signal = signal(new Database(direct.pool()));
         var lanes = new CopyOnWriteArrayList<Long>();
-        listening = signal.listenForLanes(lanes::add);
+        listening = signal.listen(lanes::add);
         await().until(() -> lanes.size() == 1);
 
-        signal.sendForLanes(1L << 63 | 1L << 4);
+        signal.send(1L << 63 | 1L << 4);
         await().until(() -> lanes.size() == 2);
-        signal.sendForLanes(1);
+        signal.send(1);
 
         await().untilAsserted(() -> assertThat(lanes).containsExactly(-1L, 1L << 63 | 1L << 4, 1L));
     }
@@ -101,14 +102,14 @@ class ListeningTest {
     void a_close_sends_the_last_signals() throws SQLException {
         closeIsPatient = true;
         var lanes = new CopyOnWriteArrayList<Long>();
-        listening = signal(new Database(direct.pool())).listenForLanes(lanes::add);
+        listening = signal(new Database(direct.pool())).listen(lanes::add);
         await().until(() -> lanes.size() == 1);
 
         try (var own = new OneSession()) {
             var leaving = signal(new Database(own.pool()));
-            var itsListening = leaving.listen(() -> {});
-            leaving.sendForLanes(4);
-            leaving.sendForLanes(0);
+            var itsListening = leaving.listen(named -> {});
+            leaving.send(4);
+            leaving.send(0);
             itsListening.close();
         }
 
@@ -130,7 +131,7 @@ class ListeningTest {
     @ValueSource(strings = {"", ", 'wake up'"})
     void a_notification_that_names_no_lanes_is_for_all(String payload) throws SQLException {
         var lanes = new CopyOnWriteArrayList<Long>();
-        listening = signal(new Database(direct.pool())).listenForLanes(lanes::add);
+        listening = signal(new Database(direct.pool())).listen(lanes::add);
         await().until(() -> lanes.size() == 1);
 
         try (var statement = pooled.connection().createStatement()) {
@@ -174,7 +175,7 @@ class ListeningTest {
         listen(signal);
         for (int sent = 1; sent <= 2; sent++) {
             int expected = sent + 1;
-            signal.send();
+            signal.send(-1);
             await().until(() -> heard.get() == expected);
         }
 
@@ -191,7 +192,7 @@ class ListeningTest {
             listener.complete(Thread.currentThread());
             return new CompletableFuture<Boolean>().get();
         });
-        listening = signal(null).listen(heard::incrementAndGet);
+        listening = signal(null).listen(named -> heard.incrementAndGet());
         var hanging = listener.get();
 
         if (callerIsInterrupted) Thread.currentThread().interrupt();
@@ -206,7 +207,7 @@ class ListeningTest {
     void behind_a_pooler_the_listener_gives_up_once() {
         pooled.answer("unwrap", direct::connection);
 
-        listening = signal(null).listen(heard::incrementAndGet);
+        listening = signal(null).listen(named -> heard.incrementAndGet());
 
         forAWhile().until(() -> pooled.calls("close") == 1);
         assertThat(heard).hasValue(0);
@@ -219,7 +220,7 @@ class ListeningTest {
             throw new SQLException("as this test wants it");
         });
 
-        listening = signal(null).listen(heard::incrementAndGet);
+        listening = signal(null).listen(named -> heard.incrementAndGet());
 
         await().until(() -> !pauses.isEmpty());
         assertThat(pooled.calls("getAutoCommit")).isOne();
@@ -227,7 +228,7 @@ class ListeningTest {
 
     /** A new listener reports one signal, because it may have missed earlier ones. */
     private void listen(OutboxSignal signal) {
-        listening = signal.listen(heard::incrementAndGet);
+        listening = signal.listen(named -> heard.incrementAndGet());
         forAWhile().until(() -> heard.get() == 1);
     }
 

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -110,11 +111,12 @@ class OutboxTest {
         var faults = new AtomicInteger(2);
         var client = new ForwardingBroker(world.broker().connect()) {
             @Override
-            public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+            public CompletionStage<PublishOutcome> publish(
+                    OutgoingMessage message, @Nullable String key, boolean mustRoute) {
                 return switch (faults.getAndDecrement()) {
                     case 2 -> CompletableFuture.failedStage(new LinkageError("as this test wants it"));
                     case 1 -> throw new LinkageError("as this test wants it");
-                    default -> super.publish(message);
+                    default -> super.publish(message, key, mustRoute);
                 };
             }
         };

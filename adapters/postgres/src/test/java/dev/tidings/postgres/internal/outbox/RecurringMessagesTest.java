@@ -15,7 +15,7 @@ import dev.tidings.internal.store.Recurrences;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.fixtures.World;
 import dev.tidings.spi.Transactions;
-import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;

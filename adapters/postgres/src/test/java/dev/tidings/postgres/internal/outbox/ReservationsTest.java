@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.store.Lane;
+import dev.tidings.internal.store.Outbox;
+import dev.tidings.internal.store.Outbox.Found;
+import dev.tidings.internal.store.Outbox.State;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.Reservation;
-import dev.tidings.internal.store.ReservingOutbox;
-import dev.tidings.internal.store.ReservingOutbox.Found;
-import dev.tidings.internal.store.ReservingOutbox.State;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.postgres.fixtures.Moved;
 import dev.tidings.postgres.fixtures.World;
@@ -45,7 +45,7 @@ class ReservationsTest {
     @BeforeEach
     void renew() throws SQLException {
         parts = world.store().outbox();
-        parts.lanes().renew("relay", Duration.ofMinutes(10));
+        parts.lanes().renew("relay", Duration.ofMinutes(10), true);
     }
 
     @Test
@@ -126,8 +126,8 @@ class ReservationsTest {
 
         assertThat(world.time("select reserved_until from {schema}.outbox where ticket = 3"))
                 .isBetween(
-                        before.plus(ReservingOutbox.EXTENSION),
-                        world.time("select now()").plus(ReservingOutbox.EXTENSION));
+                        before.plus(Outbox.EXTENSION),
+                        world.time("select now()").plus(Outbox.EXTENSION));
         assertThat(outbox().find(all.stream().map(Reservation::key).toList()))
                 .hasSize(3)
                 .containsEntry(all.get(1).key(), new Found(2, State.FREE))
@@ -205,8 +205,8 @@ class ReservationsTest {
                         .formatted(LANE, id)));
     }
 
-    private ReservingOutbox outbox() {
-        return (ReservingOutbox) requireNonNull(parts).outbox();
+    private Outbox outbox() {
+        return (Outbox) requireNonNull(parts).outbox();
     }
 
     private static Reservation wanted(@Nullable String subject, long first, long ticket) {

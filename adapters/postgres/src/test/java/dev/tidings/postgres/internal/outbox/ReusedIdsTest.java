@@ -60,10 +60,10 @@ class ReusedIdsTest {
 
     @Test
     void the_verdict_on_a_lost_row_of_the_outbox_leaves_its_successor_alone() throws Exception {
-        var records = store.outbox().records();
+        var records = store.parts().outbox().records();
         int lane = Lane.of("chair", "");
         long epoch = requireNonNull(
-                store.outbox().lanes().take(ME, Lane.COUNT, Mover.LEASE).get(lane));
+                store.parts().outbox().lanes().take(ME, Lane.COUNT, Mover.LEASE).get(lane));
         servers.cutOffStandby();
         publish("lost");
         var start = new OutboxRecords.Position(lane, epoch, 0, List.of(), OutboxRecords.Sweep.NONE);
@@ -85,7 +85,7 @@ class ReusedIdsTest {
 
     @Test
     void the_claim_of_a_lost_retry_leaves_its_successor_alone() throws Exception {
-        var returns = store.unhandled().returns();
+        var returns = store.parts().unhandled().returns();
         servers.cutOffStandby();
         var lost = begin("lost");
         failOver();
@@ -93,7 +93,7 @@ class ReusedIdsTest {
 
         assertThat(returns.failed(lost, new Failure(1, "handler-failed", "no", null, null, null)))
                 .isFalse();
-        boolean isSettled = store.transactions().call(tx -> returns.settle(tx.get(), lost));
+        boolean isSettled = store.parts().transactions().call(tx -> returns.settle(tx.get(), lost));
 
         assertThat(isSettled).isFalse();
         assertThat(servers.onPrimary("select state from tidings.unhandled")).containsExactly("RETRY");
@@ -101,9 +101,9 @@ class ReusedIdsTest {
 
     @Test
     void a_batch_that_a_projection_has_read_on_the_former_primary_cannot_begin() throws Exception {
-        var log = store.projectionLog();
+        var log = store.parts().projectionLog();
         var types = Set.of("thing.moved");
-        store.transactions().call(tx -> {
+        store.parts().transactions().call(tx -> {
             log.define(tx.get(), "moves", types);
             return true;
         });
@@ -114,7 +114,7 @@ class ReusedIdsTest {
 
         failOver();
 
-        assertThatThrownBy(() -> store.transactions().call(tx -> log.hold(tx.get(), lease)))
+        assertThatThrownBy(() -> store.parts().transactions().call(tx -> log.hold(tx.get(), lease)))
                 .isInstanceOf(UnavailableException.class)
                 .hasMessageContaining("another server");
     }
@@ -126,15 +126,16 @@ class ReusedIdsTest {
 
     private void publish(String id) throws Exception {
         var message = new OutgoingMessage("things", "thing.moved", properties(id), new byte[0]);
-        store.transactions().call(tx -> {
-            store.outbox().outbox().add(tx.get(), List.of(new PendingMessage(message, "chair", true)));
+        store.parts().transactions().call(tx -> {
+            store.parts().outbox().outbox().add(tx.get(), List.of(new PendingMessage(message, "chair", true)));
             return true;
         });
     }
 
     private Claimed begin(String id) throws SQLException {
         var incoming = new IncomingMessage("moves.queue", "things", "thing.moved", properties(id), new byte[0]);
-        return requireNonNull(store.unhandled().messages().begin(UnhandledMessage.unreadable(incoming), Mover.LEASE));
+        return requireNonNull(
+                store.parts().unhandled().messages().begin(UnhandledMessage.unreadable(incoming), Mover.LEASE));
     }
 
     private static MessageProperties properties(String id) {

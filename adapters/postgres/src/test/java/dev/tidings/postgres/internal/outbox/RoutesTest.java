@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.MessageProperties;
-import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.RouteRecords;
 import dev.tidings.internal.store.RouteRecords.Address;
@@ -26,7 +25,7 @@ class RoutesTest {
     final World world = new World();
 
     private RouteRecords records() {
-        return requireNonNull(Port.ROUTES.in(world.store().outbox().records()));
+        return requireNonNull(world.store().routes());
     }
 
     private static Address address(String key) {

@@ -1,12 +1,10 @@
 package dev.tidings.postgres.internal.queues;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.tidings.internal.broker.LocalDelivery;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.postgres.PostgresBroker;
@@ -99,7 +97,7 @@ class OwnConsumersTest {
             var text = UUID.randomUUID().toString();
             long timer = System.nanoTime() + Duration.ofMillis(100).toNanos();
             var verdict = publish(broker, Copy.FIRST, text);
-            requireNonNull(broker.adapterPort(LocalDelivery.class)).confirmNow();
+            broker.admin().local().confirmNow();
             assertThat(verdict.join()).isEqualTo(CONFIRMED);
             return System.nanoTime() - timer < 0
                     && !select("select id from {schema}.message where id < 0 and body = '" + text + "'")
@@ -303,8 +301,7 @@ class OwnConsumersTest {
                 texts.add("m" + texts.size());
                 verdicts.add(publish(broker, random.nextInt(4) == 0 ? Copy.REPEATED : Copy.FIRST, texts.getLast()));
             }
-            if (random.nextBoolean())
-                requireNonNull(broker.adapterPort(LocalDelivery.class)).confirmNow();
+            if (random.nextBoolean()) broker.admin().local().confirmNow();
             for (; acked < texts.size(); acked++) {
                 arrivals.acquire();
                 assertThat(deliveries.size() - acked).isLessThanOrEqualTo(4);
@@ -345,7 +342,9 @@ class OwnConsumersTest {
     private Broker.Consumption consume(Broker broker, int prefetch) {
         var consumption = broker.consume(names.queue(), prefetch, this::receive);
         await().until(() -> {
-            broker.publish(names.message("probe")).toCompletableFuture().join();
+            broker.publish(names.message("probe"), null, true)
+                    .toCompletableFuture()
+                    .join();
             return threads.contains("tidings-broker-writer");
         });
         await().until(() -> rowsOf("probe").isEmpty());
@@ -372,8 +371,11 @@ class OwnConsumersTest {
     }
 
     private CompletableFuture<PublishOutcome> publish(Broker broker, Copy copy, String text) {
-        return broker.publish(copy.mark(new PendingMessage(names.message(text), null, false))
-                        .message())
+        return broker.publish(
+                        copy.mark(new PendingMessage(names.message(text), null, false))
+                                .message(),
+                        null,
+                        true)
                 .toCompletableFuture();
     }
 

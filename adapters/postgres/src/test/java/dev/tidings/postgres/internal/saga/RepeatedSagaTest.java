@@ -36,6 +36,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -211,8 +212,11 @@ class RepeatedSagaTest {
     private Broker answering(PublishOutcome verdict, BooleanSupplier drops) {
         return new ForwardingBroker(world.broker().connect()) {
             @Override
-            public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
-                return drops.getAsBoolean() ? CompletableFuture.completedStage(verdict) : super.publish(message);
+            public CompletionStage<PublishOutcome> publish(
+                    OutgoingMessage message, @Nullable String key, boolean mustRoute) {
+                return drops.getAsBoolean()
+                        ? CompletableFuture.completedStage(verdict)
+                        : super.publish(message, key, mustRoute);
             }
         };
     }

@@ -150,8 +150,11 @@ class SagaWaitDataTest {
                 .contentType("application/json")
                 .headers(Map.of("__TypeId__", Delivered.class.getName()));
 
-        var unused = client.publish(new OutgoingMessage(
-                "parcel.events", "parcel.delivered", properties, "{\"order\":\"o1\"}".getBytes(UTF_8)));
+        var unused = client.publish(
+                new OutgoingMessage(
+                        "parcel.events", "parcel.delivered", properties, "{\"order\":\"o1\"}".getBytes(UTF_8)),
+                null,
+                true);
 
         assertThat(reviews.end("o1")).isEqualTo("COMPLETED");
     }

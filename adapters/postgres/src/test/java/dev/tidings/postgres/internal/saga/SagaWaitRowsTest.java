@@ -1,12 +1,12 @@
 package dev.tidings.postgres.internal.saga;
 
-import static dev.tidings.testkit.contract.store.StoreSteps.begin;
-import static java.util.Objects.requireNonNull;
+import static dev.tidings.fixtures.store.StoreSteps.begin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.internal.store.SagaWaits.Declared;
 import dev.tidings.internal.store.SagaWaits.Match;
+import dev.tidings.internal.store.SagaWaits.Version;
 import dev.tidings.internal.store.SagaWaits.Waiter;
 import dev.tidings.postgres.fixtures.SharedSchema;
 import dev.tidings.postgres.fixtures.WaitStatements;
@@ -47,12 +47,12 @@ class SagaWaitRowsTest {
             waits().keep(other, MATCH, WaitStatements.event("one"), Duration.ofDays(1));
 
             assertThat(waits().open(old, SAGA, REVIEW, "key", null)).isTrue();
-            assertThat(waits().next(old, SAGA, "review", 0)).isNull();
+            assertThat(waits().next(old, SAGA, REVIEW, 0).event()).isNull();
             assertThat(waits().open(old, SAGA, new Declared("order", 1, "rest", List.of()), null, null))
                     .isFalse();
             old.commit();
 
-            assertThat(waits().next(other, SAGA, "review", 0)).isNotNull();
+            assertThat(waits().next(other, SAGA, REVIEW, 0).event()).isNotNull();
         }
     }
 
@@ -65,7 +65,7 @@ class SagaWaitRowsTest {
 
             waits().forget(10);
 
-            assertThat(waits().next(connection, SAGA, "review", 0)).isNull();
+            assertThat(waits().next(connection, SAGA, REVIEW, 0).event()).isNull();
             assertThat(waits().waiters(connection, MATCH, null, 10)).containsExactly(new Waiter(SAGA, 0, "", false));
             waits().close(connection, SAGA, "review", 0);
             assertThat(waits().waiters(connection, MATCH, null, 10)).isEmpty();
@@ -76,16 +76,19 @@ class SagaWaitRowsTest {
     void a_silent_version_stays_in_use_only_while_it_has_sagas() throws SQLException {
         waits().announce(List.of(REVIEW));
         schema.get().execute("update {schema}.saga_wait_step set seen_at = now() - interval '1 minute'");
-        assertThat(waits().newestVersion("order")).isEqualTo(1);
+        assertThat(waits().versionsBesides("order", List.of()))
+                .containsExactly(new Version(1, REVIEW.types(), false, true));
 
         schema.get().execute("update {schema}.saga set status = 'COMPLETED'");
-        assertThat(waits().newestVersion("order")).isZero();
+        assertThat(waits().versionsBesides("order", List.of()))
+                .containsExactly(new Version(1, REVIEW.types(), false, false));
 
         waits().announce(List.of(REVIEW));
-        assertThat(waits().newestVersion("order")).isEqualTo(1);
+        assertThat(waits().versionsBesides("order", List.of()))
+                .containsExactly(new Version(1, REVIEW.types(), true, false));
     }
 
     private static SagaWaits waits() {
-        return requireNonNull(schema.get().store().sagaWaits());
+        return schema.get().store().sagaWaits();
     }
 }

@@ -47,7 +47,7 @@ class OneStopTest {
         for (var sign : signs.entrySet()) {
             world.execute("insert into {schema}." + sign.getKey());
 
-            assertThatThrownBy(world.store()::migrate)
+            assertThatThrownBy(world.postgresStore()::migrate)
                     .isInstanceOf(StoreException.class)
                     .hasMessageContainingAll("unchanged", ADVICE, "Instances: old");
             assertThatThrownBy(() -> inOneTransaction(MigrationScripts.statements(world.schema(), 32)))
@@ -60,7 +60,7 @@ class OneStopTest {
         world.execute(
                 "insert into {schema}.service_instance values ('killed', 'urn:shop', null, null, null, '{}', 1, false)");
 
-        world.store().migrate().verify();
+        world.postgresStore().migrate().verify();
 
         assertThat(version()).isEqualTo(Migrations.latest());
     }
@@ -89,7 +89,7 @@ class OneStopTest {
 
     @Test
     void an_instance_that_comes_back_can_neither_start_nor_publish_nor_relay_nor_use_the_context_of_a_saga() {
-        world.store().migrate();
+        world.postgresStore().migrate();
 
         assertThatThrownBy(() -> world.execute("select {schema}.store_version()"))
                 .hasMessageContaining("belong to a newer release");
@@ -119,7 +119,7 @@ class OneStopTest {
                     + table.getValue().formatted("0, 'e', 'k', n, 'urn:shop', 't', now(), c, 'c', ''")
                     + " from (values (1, rpad('" + packed + "', 256)), (2, 'application/json')) v (n, c)");
 
-        world.store().migrate();
+        world.postgresStore().migrate();
 
         for (var table : own.keySet())
             try (var connection = world.dataSource().getConnection();
@@ -147,7 +147,7 @@ class OneStopTest {
             values ('ID', 'tidings context', 'tidings.context', '"region=eu&tenant=a%22b"'),
                    ('ID', 'reserve', 'stock.done', '{}')""".replace("ID", id.toString()));
 
-        world.store().migrate();
+        world.postgresStore().migrate();
 
         try (var connection = world.dataSource().getConnection()) {
             assertThat(world.store().sagaStore().context(connection, id)).isEqualTo("region=eu&tenant=a%22b");
@@ -161,7 +161,7 @@ class OneStopTest {
             insert into {schema}.announcement
             values ('urn:shop', 'q', 't', '1', '', now()), ('urn:shop id', 'q', 't', '2', '', now())""");
 
-        world.store().migrate();
+        world.postgresStore().migrate();
 
         assertThat(world.texts("select application from {schema}.announcement order by version"))
                 .containsExactly("urn:shop preview-2", "urn:shop id");

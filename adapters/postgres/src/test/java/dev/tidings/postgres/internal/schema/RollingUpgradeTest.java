@@ -201,7 +201,7 @@ class RollingUpgradeTest {
     private void painted(String id, String thing, Instant time) {
         var stranger = world.broker().connect();
         stranger.start();
-        stranger.publish(new OutgoingMessage("", QUEUE, CLOUD_EVENT, body(id, thing, time)));
+        stranger.publish(new OutgoingMessage("", QUEUE, CLOUD_EVENT, body(id, thing, time)), null, true);
     }
 
     private static byte[] body(String id, String thing, Instant time) {

@@ -77,7 +77,7 @@ class SchemaUpgradeTest {
     void new_functions_get_the_search_path_of_format_1() throws Exception {
         world.execute("alter function {schema}.outbox_claim set search_path to {schema}, audit");
 
-        world.store().migrate().verify();
+        world.postgresStore().migrate().verify();
 
         assertThat(world.texts("select proname from pg_proc where 'search_path={schema}, audit' = any(proconfig)"))
                 .contains("outbox_claim", "saga_timers");
@@ -123,11 +123,11 @@ class SchemaUpgradeTest {
         var before = world.texts(ROWS);
         whileItConverts("pg_terminate_backend(pg_backend_pid())");
 
-        assertThatThrownBy(world.store()::migrate).isInstanceOf(UnavailableException.class);
+        assertThatThrownBy(world.postgresStore()::migrate).isInstanceOf(UnavailableException.class);
 
         assertThat(world.texts(ROWS)).isEqualTo(before);
         world.execute("drop function {schema}.interfere cascade");
-        world.store().migrate().verify();
+        world.postgresStore().migrate().verify();
         assertThat(world.texts(ROWS)).hasSameSizeAs(before);
     }
 
@@ -158,7 +158,7 @@ class SchemaUpgradeTest {
             Thread.ofVirtual().start(new FutureTask<>(first::migrate));
             await().until(line::hasSilenced);
 
-            var second = CompletableFuture.supplyAsync(world.store()::migrate);
+            var second = CompletableFuture.supplyAsync(world.postgresStore()::migrate);
 
             await().atMost(Duration.ofMinutes(5)).until(second::isDone);
             second.get().verify();
@@ -174,7 +174,7 @@ class SchemaUpgradeTest {
                 var statement = frozen.createStatement()) {
             statement.execute(script.substring(0, script.indexOf("-- V2__")));
 
-            var second = CompletableFuture.supplyAsync(world.store()::migrate);
+            var second = CompletableFuture.supplyAsync(world.postgresStore()::migrate);
 
             await().atMost(Duration.ofMinutes(5)).until(second::isDone);
             second.get().verify();
@@ -185,7 +185,7 @@ class SchemaUpgradeTest {
     void the_server_probes_the_host_of_a_client_while_it_migrates() throws Exception {
         whileItConverts("1 / (current_setting('tcp_keepalives_idle') = '10')::int");
 
-        world.store().migrate().verify();
+        world.postgresStore().migrate().verify();
     }
 
     @Test
@@ -193,7 +193,7 @@ class SchemaUpgradeTest {
         var before = world.texts(ROWS);
         world.execute("create table {schema}.personal_key ()");
 
-        assertThatThrownBy(world.store()::migrate).hasMessageContainingAll("unchanged", "personal_key");
+        assertThatThrownBy(world.postgresStore()::migrate).hasMessageContainingAll("unchanged", "personal_key");
 
         assertThat(world.texts(ROWS)).isEqualTo(before);
     }
@@ -213,7 +213,7 @@ class SchemaUpgradeTest {
     void the_conversion_keeps_grants_and_protects_the_functions_of_the_owner() throws Exception {
         world.execute("grant select on {schema}.saga to pg_monitor");
 
-        world.store().migrate();
+        world.postgresStore().migrate();
 
         assertThat(world.texts("""
                 select has_table_privilege('pg_monitor', '{schema}.saga', 'select')::text union all
@@ -228,7 +228,7 @@ class SchemaUpgradeTest {
             goods DONE 1 0 0 false true false 5 - -
             money COMPENSATING 3 2 1 true false true 1999999999 WAIT 2000000000'""".replace("WAIT", waitedFor));
 
-        world.store().migrate();
+        world.postgresStore().migrate();
 
         var goods = new KeptProgress.Step("goods", "DONE", 1, 0, 0, false, true, null, null, null, false);
         var sent = Instant.ofEpochSecond(1, 999_999_999);

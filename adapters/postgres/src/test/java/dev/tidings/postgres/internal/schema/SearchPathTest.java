@@ -92,7 +92,7 @@ class SearchPathTest {
                 .hasMessageContaining("was renamed");
 
         world.execute("alter schema {schema}_app rename to {schema}");
-        world.store().migrate().verify();
+        world.postgresStore().migrate().verify();
     }
 
     @Test
@@ -109,7 +109,7 @@ class SearchPathTest {
                     .hasMessageContaining("permission denied for schema " + world.schema());
             connection.rollback();
         }
-        world.store().migrate().verify();
+        world.postgresStore().migrate().verify();
     }
 
     private void installFormat2(String restOfPath) throws SQLException {

@@ -19,6 +19,7 @@ import dev.tidings.postgres.fixtures.OneSession;
 import dev.tidings.postgres.fixtures.OwnSchema;
 import dev.tidings.postgres.fixtures.SharedDatabase;
 import dev.tidings.postgres.fixtures.World;
+import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.crash.TidingsTest;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.sql.DatabaseMetaData;
@@ -240,7 +241,7 @@ class StoreCheckTest {
                 .isOne();
     }
 
-    private static void start(PostgresStore store) {
+    private static void start(Store store) {
         try (var tidings = Tidings.builder()
                 .source("urn:tidings:test")
                 .broker(InMemoryBroker.create().connect())

@@ -49,7 +49,7 @@ public record DeadLetterQueue(Broker broker, String name, Environment environmen
         var properties = original.properties().headers(headers(original, failure, firstFailure));
         var copy = new OutgoingMessage("", name, properties, original.body());
         // The broker always gives a verdict, and in bounded time.
-        var outcome = broker.publish(copy).toCompletableFuture().join();
+        var outcome = broker.publish(copy, null, true).toCompletableFuture().join();
         if (outcome instanceof PublishOutcome.Unroutable) declareAgain();
         return outcome;
     }

@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +58,7 @@ public record OwnParts(Broker broker, @Nullable Inbox inbox, HandlerCalls calls,
     private boolean works(Connection transaction) throws SQLException {
         if (inbox == null) return transaction.isValid((int) ANSWERS_WITHIN.toSeconds());
         var before = transaction.setSavepoint();
-        inbox.add(transaction, List.of(new InboxKey(CHECK, SOURCE, CHECK, environment.now())));
+        inbox.add(transaction, List.of(new InboxKey(CHECK, SOURCE, CHECK, environment.now())), Map.of());
         transaction.rollback(before);
         return true;
     }

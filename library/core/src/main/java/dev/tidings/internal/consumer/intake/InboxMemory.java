@@ -34,7 +34,7 @@ public record InboxMemory(LinkedInbox inbox, SharedInboxQuery looks, InboxKeeper
             var mark = RunMark.on(each);
             if (mark != null) marks.put(each.id(), mark.toString());
         }
-        return inbox.addMarked(
+        return inbox.add(
                 transaction, messages.stream().map(each -> keyOf(queue, each)).toList(), marks);
     }
 }

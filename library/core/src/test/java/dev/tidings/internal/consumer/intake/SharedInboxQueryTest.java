@@ -124,7 +124,12 @@ class SharedInboxQueryTest {
         }
 
         @Override
-        public boolean add(Connection transaction, List<InboxKey> keys) {
+        public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) {
             throw new UnsupportedOperationException();
         }
 

@@ -42,15 +42,17 @@ public final class BrokerSteps {
     }
 
     static void publishText(Broker broker, Names names, String text) {
-        assertThat(outcome(broker.publish(names.message(text)))).as(text).isEqualTo(confirmed());
+        assertThat(outcome(broker.publish(names.message(text), null, true)))
+                .as(text)
+                .isEqualTo(confirmed());
     }
 
     /** Publishes with the same id until the broker confirms, as the relay does. */
     static CompletionStage<PublishOutcome> publishAgainUntilTaken(Broker broker, OutgoingMessage message) {
-        var verdict = broker.publish(message);
+        var verdict = broker.publish(message, null, true);
         while (!(outcome(verdict) instanceof PublishOutcome.Confirmed)) {
             eventually().until(() -> broker.status() instanceof BrokerStatus.Connected);
-            verdict = broker.publish(message);
+            verdict = broker.publish(message, null, true);
         }
         return verdict;
     }

@@ -92,7 +92,8 @@ interface ConsumingContract {
             assertThat(broker.status()).isInstanceOf(BrokerStatus.Connected.class);
 
             declared(broker, Topology.empty().queue(missing));
-            assertThat(outcome(broker.publish(message("", missing, "now")))).isEqualTo(confirmed());
+            assertThat(outcome(broker.publish(message("", missing, "now"), null, true)))
+                    .isEqualTo(confirmed());
             eventually().until(() -> waiting.texts().equals(List.of("now")));
             eventually().until(() -> broker.conditions().isEmpty());
         }

@@ -60,7 +60,8 @@ interface PublishingContract {
             var received = Received.acked();
             broker.consume(names.queue(), 10, received);
 
-            var outcome = outcome(broker.publish(new OutgoingMessage(names.exchange(), names.key(), properties, body)));
+            var outcome = outcome(
+                    broker.publish(new OutgoingMessage(names.exchange(), names.key(), properties, body), null, true));
 
             assertThat(outcome).isEqualTo(confirmed());
             eventually().until(() -> received.count() == 1);
@@ -82,7 +83,7 @@ interface PublishingContract {
             var received = Received.acked();
             broker.consume(names.queue(), 10, received);
 
-            assertThat(outcome(broker.publish(message("", names.queue(), "direct"))))
+            assertThat(outcome(broker.publish(message("", names.queue(), "direct"), null, true)))
                     .isEqualTo(confirmed());
 
             eventually().until(() -> received.texts().equals(List.of("direct")));
@@ -95,9 +96,9 @@ interface PublishingContract {
         try (var broker = started(fixture())) {
             declared(broker, names.topology());
 
-            assertThat(outcome(broker.publish(message(names.exchange(), "nobody.listens", "lost"))))
+            assertThat(outcome(broker.publish(message(names.exchange(), "nobody.listens", "lost"), null, true)))
                     .isEqualTo(new PublishOutcome.Unroutable(names.exchange(), "nobody.listens"));
-            assertThat(outcome(broker.publish(message("", names.queue() + ".none", "lost"))))
+            assertThat(outcome(broker.publish(message("", names.queue() + ".none", "lost"), null, true)))
                     .isEqualTo(new PublishOutcome.Unroutable("", names.queue() + ".none"));
         }
     }
@@ -111,7 +112,7 @@ interface PublishingContract {
 
             for (int i = 0; i < 200; i++) {
                 var key = i % 3 == 0 ? "nobody.listens" : names.key();
-                verdicts.add(broker.publish(message(names.exchange(), key, "m" + i)));
+                verdicts.add(broker.publish(message(names.exchange(), key, "m" + i), null, true));
             }
 
             for (int i = 0; i < 200; i++)
@@ -133,7 +134,7 @@ interface PublishingContract {
 
             for (int i = 0; i < 200; i++) {
                 var exchange = i % 50 == 20 ? names.exchange() + ".missing" : names.exchange();
-                verdicts.add(broker.publish(message(exchange, names.key(), "m" + i)));
+                verdicts.add(broker.publish(message(exchange, names.key(), "m" + i), null, true));
             }
 
             var sound = new ArrayList<String>();
@@ -155,13 +156,17 @@ interface PublishingContract {
     default void a_refused_message_is_accepted_once_its_exchange_exists() {
         var names = Names.fresh();
         try (var broker = started(fixture())) {
-            assertThat(outcome(broker.publish(names.message("early")))).isInstanceOf(PublishOutcome.Refused.class);
-            assertThat(outcome(broker.publish(names.message("again")))).isInstanceOf(PublishOutcome.Refused.class);
+            assertThat(outcome(broker.publish(names.message("early"), null, true)))
+                    .isInstanceOf(PublishOutcome.Refused.class);
+            assertThat(outcome(broker.publish(names.message("again"), null, true)))
+                    .isInstanceOf(PublishOutcome.Refused.class);
 
             declared(broker, names.topology());
 
-            assertThat(outcome(broker.publish(names.message("late")))).isEqualTo(confirmed());
-            assertThat(outcome(broker.publish(names.message("later")))).isEqualTo(confirmed());
+            assertThat(outcome(broker.publish(names.message("late"), null, true)))
+                    .isEqualTo(confirmed());
+            assertThat(outcome(broker.publish(names.message("later"), null, true)))
+                    .isEqualTo(confirmed());
         }
     }
 
@@ -171,14 +176,15 @@ interface PublishingContract {
         BrokerSteps.assume(fixture(), Capability.QUEUE_ORDER);
         var names = Names.fresh();
         try (var broker = started(fixture())) {
-            assertThat(outcome(broker.publish(names.message("early")))).isInstanceOf(PublishOutcome.Refused.class);
+            assertThat(outcome(broker.publish(names.message("early"), null, true)))
+                    .isInstanceOf(PublishOutcome.Refused.class);
             declared(broker, names.topology());
             var received = Received.acked();
             broker.consume(names.queue(), 10, received);
             var texts = IntStream.range(0, 100).mapToObj(i -> "m" + i).toList();
 
             var verdicts = texts.stream()
-                    .map(text -> broker.publish(names.message(text)))
+                    .map(text -> broker.publish(names.message(text), null, true))
                     .toList();
 
             assertThat(verdicts).allMatch(verdict -> outcome(verdict).equals(confirmed()));
@@ -197,7 +203,8 @@ interface PublishingContract {
                 eventually().until(() -> broker.status() instanceof BrokerStatus.Disconnected);
 
                 // A publish that is already under way gets another verdict.
-                assertThat(outcome(broker.publish(names.message("down")))).isInstanceOf(PublishOutcome.NotSent.class);
+                assertThat(outcome(broker.publish(names.message("down"), null, true)))
+                        .isInstanceOf(PublishOutcome.NotSent.class);
             } finally {
                 fixture().start();
             }
@@ -212,7 +219,8 @@ interface PublishingContract {
         var names = Names.fresh();
         var broker = fixture().connect();
 
-        assertThat(outcome(broker.publish(names.message("early")))).isInstanceOf(PublishOutcome.NotSent.class);
+        assertThat(outcome(broker.publish(names.message("early"), null, true)))
+                .isInstanceOf(PublishOutcome.NotSent.class);
         assertThat(broker.status()).isEqualTo(new BrokerStatus.Stopped());
         broker.start();
         broker.start();
@@ -221,7 +229,8 @@ interface PublishingContract {
         broker.close();
         broker.start();
 
-        assertThat(outcome(broker.publish(names.message("late")))).isInstanceOf(PublishOutcome.NotSent.class);
+        assertThat(outcome(broker.publish(names.message("late"), null, true)))
+                .isInstanceOf(PublishOutcome.NotSent.class);
         assertThat(broker.status()).isEqualTo(new BrokerStatus.Stopped());
     }
 }

@@ -79,7 +79,7 @@ interface RecoveryContract {
                 .mapToObj(each -> Thread.ofVirtual().start(() -> {
                     for (int i = 0; !stop.get(); i++) {
                         var text = "p" + each + "-" + i;
-                        verdicts.put(text, broker.publish(names.message(text)));
+                        verdicts.put(text, broker.publish(names.message(text), null, true));
                         if (broker.status() instanceof BrokerStatus.Stopped) stop.set(true);
                     }
                 }))

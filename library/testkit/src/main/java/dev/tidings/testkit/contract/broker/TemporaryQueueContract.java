@@ -54,7 +54,7 @@ public interface TemporaryQueueContract {
             var first = TemporaryReceived.bound(one, names);
             var second = TemporaryReceived.bound(other, names);
 
-            assertThat(outcome(other.publish(message("", first.address(), "first"))))
+            assertThat(outcome(other.publish(message("", first.address(), "first"), null, true)))
                     .isEqualTo(confirmed());
             eventually().until(() -> first.received().count() == 1); // two routes need not keep an order
             publishText(other, names, "both");
@@ -78,7 +78,7 @@ public interface TemporaryQueueContract {
 
             for (var address : List.of(ofConsumption.address(), ofClient.address()))
                 eventually()
-                        .until(() -> outcome(staying.publish(message("", address, "late")))
+                        .until(() -> outcome(staying.publish(message("", address, "late"), null, true))
                                 instanceof PublishOutcome.Unroutable);
         }
     }

@@ -54,7 +54,7 @@ interface TopologyContract {
             broker.consume(names.queue() + ".exact", 10, exact);
 
             for (var key : List.of("user", "user.created", "user.created.v2", "user.deleted"))
-                outcome(broker.publish(message(names.exchange(), key, key)));
+                outcome(broker.publish(message(names.exchange(), key, key), null, true));
 
             eventually()
                     .until(() ->

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.EventType;
 import dev.tidings.Message;
+import dev.tidings.MessageProperties;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.store.PendingMessage;
@@ -13,14 +14,15 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
+import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.monitoring.MessageTracing;
-import dev.tidings.testkit.contract.store.StoreSteps;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
@@ -51,7 +53,7 @@ final class TransactionSteps {
 
     /** Returns the number of committed rows in the outbox. */
     long committed() throws SQLException {
-        return fixture.store().outboxView().status().pending();
+        return fixture.store().parts().outboxView().status().pending();
     }
 
     /** Returns, for each reported commit, the number of rows that were visible at that moment. */
@@ -61,7 +63,18 @@ final class TransactionSteps {
 
     /** Writes a row directly. */
     void write(Connection connection) throws SQLException {
-        StoreSteps.add(fixture, connection, "ada", "by hand");
+        var properties = new MessageProperties(
+                "text/plain",
+                null,
+                "by hand",
+                "correlation",
+                null,
+                "contract.happened",
+                "/contract",
+                Instant.now(),
+                Map.of());
+        var message = new OutgoingMessage("contract.events", "contract.happened", properties, new byte[0]);
+        fixture.store().parts().outbox().outbox().add(connection, List.of(new PendingMessage(message, "ada", false)));
     }
 
     private final class StoreInTest implements PublishStrategy {
@@ -74,7 +87,7 @@ final class TransactionSteps {
         @Override
         public void beforeCommit(List<PendingMessage> messages, Supplier<Connection> connection) {
             try {
-                fixture.store().outbox().outbox().add(connection.get(), messages);
+                fixture.store().parts().outbox().outbox().add(connection.get(), messages);
             } catch (SQLException e) {
                 throw new IllegalStateException(e);
             }

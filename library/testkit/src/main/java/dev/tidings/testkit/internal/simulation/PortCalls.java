@@ -1,5 +1,7 @@
 package dev.tidings.testkit.internal.simulation;
 
+import dev.tidings.internal.store.ArchiveRecords;
+import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.internal.store.ProjectionLog;
 import dev.tidings.spi.DatabaseOutage;
@@ -50,7 +52,8 @@ public final class PortCalls implements InvocationHandler {
      */
     public record Call(String port, String method, boolean mayFail) {
 
-        private static final Set<Class<?>> UNCHECKED = Set.of(EventLog.class, ProjectionLog.class);
+        private static final Set<Class<?>> UNCHECKED =
+                Set.of(EventLog.class, ProjectionLog.class, ChangeRecords.class, ArchiveRecords.class);
 
         private static Call of(Method method) {
             var port = method.getDeclaringClass();

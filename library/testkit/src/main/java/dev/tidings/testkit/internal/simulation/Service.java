@@ -1,9 +1,8 @@
 package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.Tidings;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.spi.MessageFormat;
-import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.contract.store.StoreFixture;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.time.Duration;
 import java.util.function.Function;
@@ -40,7 +39,7 @@ public final class Service {
         void configure(Tidings.Builder builder, SimulatedProcess process);
 
         /** Returns the store as this instance uses it. */
-        default Store adapt(Store store) {
+        default StoreParts adapt(StoreParts store) {
             return store;
         }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** The broker connection of a simulated process. Answers can be late or lost. */
 public final class SimulatedBroker extends ForwardingBroker {
@@ -64,25 +65,25 @@ public final class SimulatedBroker extends ForwardingBroker {
     }
 
     @Override
-    public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+    public CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
         step("publish", true);
         attempts.accept(message);
-        var outcome = send(message);
+        var outcome = send(message, key, mustRoute);
         step("publish", false);
         return outcome;
     }
 
-    private CompletionStage<PublishOutcome> send(OutgoingMessage message) {
+    private CompletionStage<PublishOutcome> send(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
         var random = process.world().random();
         if (network.isRefused(random)) return answer(new PublishOutcome.Refused("the simulation refuses it"));
-        if (!network.isLost(random)) return answer(sent(message));
-        if (random.nextBoolean()) sent(message);
+        if (!network.isLost(random)) return answer(sent(message, key, mustRoute));
+        if (random.nextBoolean()) sent(message, key, mustRoute);
         return answer(new PublishOutcome.Unknown(Duration.ofSeconds(1)));
     }
 
     /** Publishes the message. The in-memory broker answers at once. */
-    private PublishOutcome sent(OutgoingMessage message) {
-        return super.publish(message).toCompletableFuture().join();
+    private PublishOutcome sent(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
+        return super.publish(message, key, mustRoute).toCompletableFuture().join();
     }
 
     private CompletionStage<PublishOutcome> answer(PublishOutcome sound) {

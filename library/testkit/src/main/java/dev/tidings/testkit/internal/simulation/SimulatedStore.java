@@ -2,6 +2,8 @@ package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.Pauses;
 import dev.tidings.internal.store.Answers;
+import dev.tidings.internal.store.ArchiveRecords;
+import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
@@ -16,20 +18,15 @@ import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.ProjectionLog;
 import dev.tidings.internal.store.Recurrences;
 import dev.tidings.internal.store.Reservation;
-import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.internal.store.Returns;
 import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.internal.store.Schedule;
-import dev.tidings.internal.store.ServiceRecords;
-import dev.tidings.internal.store.TrendRecords;
-import dev.tidings.internal.store.TroubleRecords;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.store.Unhandled;
 import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.Transactions;
-import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
 import dev.tidings.testkit.internal.simulation.PortCalls.Call;
 import dev.tidings.testkit.internal.simulation.PortCalls.Mishaps;
 import java.lang.reflect.InvocationHandler;
@@ -86,7 +83,7 @@ public final class SimulatedStore extends ForwardingStore {
     }
 
     SimulatedStore(
-            Store store,
+            StoreParts store,
             DataSource dataSource,
             SimulatedProcess process,
             Mishaps mishaps,
@@ -100,9 +97,7 @@ public final class SimulatedStore extends ForwardingStore {
         this.wiring = wiring;
         var parts = store.outbox();
         this.outbox = new OutboxParts(
-                parts.outbox() instanceof ReservingOutbox reserving
-                        ? new NotedReservations(port(ReservingOutbox.class, wiring.reservations(reserving)))
-                        : noting(port(Outbox.class, wiring.outbox(parts.outbox()))),
+                new NotedOutbox(port(Outbox.class, wiring.outbox(parts.outbox()))),
                 port(Schedule.class, parts.schedule()),
                 port(Lanes.class, wiring.lanes(parts.lanes())),
                 new UncheckedCursors(port(OutboxRecords.class, wiring.records(parts.records()))),
@@ -123,17 +118,11 @@ public final class SimulatedStore extends ForwardingStore {
         return PortCalls.of(type, delegate, process, mishaps);
     }
 
-    private static Outbox noting(Outbox outbox) {
-        return (transaction, messages) -> {
-            outbox.add(transaction, messages);
-            of(transaction).published.addAll(messages);
-        };
-    }
-
-    private record NotedReservations(ReservingOutbox outbox) implements ReservingOutbox {
+    private record NotedOutbox(Outbox outbox) implements Outbox {
         @Override
         public void add(Connection transaction, List<PendingMessage> messages) throws SQLException {
-            noting(outbox).add(transaction, messages);
+            outbox.add(transaction, messages);
+            of(transaction).published.addAll(messages);
         }
 
         @Override
@@ -164,10 +153,16 @@ public final class SimulatedStore extends ForwardingStore {
             }
 
             @Override
-            public boolean add(Connection transaction, List<InboxKey> keys) throws SQLException {
-                boolean allNew = inbox.add(transaction, keys);
+            public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+                    throws SQLException {
+                boolean allNew = inbox.add(transaction, keys, marks);
                 of(transaction).handled.addAll(keys);
                 return allNew;
+            }
+
+            @Override
+            public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException {
+                return inbox.knownFromAnotherTime(keys, tolerance);
             }
 
             @Override
@@ -204,27 +199,18 @@ public final class SimulatedStore extends ForwardingStore {
     }
 
     @Override
-    public @Nullable Recurrences recurrences() {
-        var recurrences = super.recurrences();
-        return recurrences == null ? null : port(Recurrences.class, recurrences);
+    public Recurrences recurrences() {
+        return port(Recurrences.class, super.recurrences());
     }
 
-    /** Returns null: no engine reads the record, and its calls would only change the run of each seed. */
     @Override
-    public @Nullable ServiceRecords serviceRecords() {
-        return null;
+    public ChangeRecords changes() {
+        return port(ChangeRecords.class, super.changes());
     }
 
-    /** Returns null, for the same reason. */
     @Override
-    public @Nullable TrendRecords trends() {
-        return null;
-    }
-
-    /** Returns null, for the same reason. */
-    @Override
-    public TroubleRecords troubles() {
-        return null;
+    public ArchiveRecords archive() {
+        return port(ArchiveRecords.class, super.archive());
     }
 
     /** Does nothing, because the underlying store is already verified. */
@@ -370,9 +356,8 @@ public final class SimulatedStore extends ForwardingStore {
     }
 
     @Override
-    public @Nullable SagaWaits sagaWaits() {
-        var waits = super.sagaWaits();
-        return waits == null ? null : port(SagaWaits.class, wiring.waits(waits));
+    public SagaWaits sagaWaits() {
+        return port(SagaWaits.class, wiring.waits(super.sagaWaits()));
     }
 
     @Override

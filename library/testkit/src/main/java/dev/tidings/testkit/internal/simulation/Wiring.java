@@ -10,7 +10,6 @@ import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.internal.store.OutboxSignal;
 import dev.tidings.internal.store.ProjectionLog;
-import dev.tidings.internal.store.ReservingOutbox;
 import dev.tidings.internal.store.Returns;
 import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.store.SagaWaits;
@@ -31,11 +30,6 @@ public interface Wiring {
     }
 
     default Outbox outbox(Outbox sound) {
-        return sound;
-    }
-
-    /** Takes the place of {@link #outbox} for a store with reservations. */
-    default ReservingOutbox reservations(ReservingOutbox sound) {
         return sound;
     }
 

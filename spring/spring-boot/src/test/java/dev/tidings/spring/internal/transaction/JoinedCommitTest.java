@@ -340,9 +340,10 @@ class JoinedCommitTest {
                         Broker.class,
                         () -> new ForwardingBroker(harbour.broker().connect()) {
                             @Override
-                            public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+                            public CompletionStage<PublishOutcome> publish(
+                                    OutgoingMessage message, @Nullable String key, boolean mustRoute) {
                                 if (Copy.FIRST.marks(message.properties())) sawFirstCopy.set(true);
-                                return super.publish(message);
+                                return super.publish(message, key, mustRoute);
                             }
                         });
     }

@@ -177,10 +177,10 @@ class SharedPoolTest {
                 if (!call.getMethod().getName().endsWith("Statement")) return call.proceed();
                 throw new SQLException("no answer", "08006", new SocketTimeoutException());
             });
-            assertThatThrownBy(() -> store.outbox().schedule().now((Connection) proxy.getProxy()))
+            assertThatThrownBy(() -> store.parts().outbox().schedule().now((Connection) proxy.getProxy()))
                     .hasMessage("no answer");
 
-            await().until(() -> store.outboxView().waiting(1) == 0
+            await().until(() -> store.parts().outboxView().waiting(1) == 0
                     && database.count("select count(*) from pg_stat_activity where state = 'idle in transaction'")
                             == 0);
             assertThat(JdbcClient.create(pool)

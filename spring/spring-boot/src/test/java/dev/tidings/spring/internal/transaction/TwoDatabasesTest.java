@@ -311,7 +311,7 @@ class TwoDatabasesTest {
 
         @Bean
         Transactions transactions(Store store) {
-            return store.transactions();
+            return store.parts().transactions();
         }
     }
 
