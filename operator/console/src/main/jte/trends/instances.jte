@@ -21,7 +21,7 @@
             <td>@template.ui.time(view = view, at = instance.seenAt())</td>
             <td class="wrap">
               @if(queues == null)
-                <span class="muted">It does not report, and may be of an earlier release.</span>
+                <span class="muted">It does not report, and may lack a right in the database.</span>
               @elseif(queues.size() > 2)
                 <details><summary>${Formats.plural(queues.size(), "queue")}</summary>${String.join(", ", queues)}</details>
               @else

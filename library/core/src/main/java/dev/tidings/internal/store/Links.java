@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /** The queues that have continued each other's work. Immutable. */
 public record Links(Set<Link> all) {
 
-    /** The record keeps the kind of a split before the type, where earlier releases take it for an unknown type. */
+    /** The record keeps the kind of a split before the type. */
     private static final String PART = "part of ";
 
     private static final String BRANCH = "branch of ";

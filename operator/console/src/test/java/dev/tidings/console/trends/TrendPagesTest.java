@@ -45,14 +45,14 @@ class TrendPagesTest {
     }
 
     @Test
-    void a_service_of_an_earlier_release_has_unknown_figures_and_its_instances_are_listed(TestConsole console) {
+    void a_service_that_does_not_report_has_unknown_figures_and_its_instances_are_listed(TestConsole console) {
         Rows.of(console, ORDERS);
 
         var page = console.viewer().page("trends");
 
         assertThat(page.select("#answer").text()).startsWith("It is unknown whether things got worse");
         assertThat(page.select(".chart strong").eachText()).containsOnly("unknown");
-        assertThat(page.select("#instances").text()).contains("earlier release");
+        assertThat(page.select("#instances").text()).contains("does not report");
         assertThat(console.viewer()
                         .json("api/v1/trends")
                         .at("/services/0/now/failed")

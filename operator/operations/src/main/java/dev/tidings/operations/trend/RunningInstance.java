@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An instance of a service. Each unknown value is null.
  *
- * @param seenAt its last report; null if it does not report, as an instance of an earlier release does not
+ * @param seenAt its last report; null if it does not report
  * @param isNew whether it started in the last hour
  */
 public record RunningInstance(

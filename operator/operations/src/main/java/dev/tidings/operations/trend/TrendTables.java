@@ -32,7 +32,7 @@ public final class TrendTables {
                    count(*), count(*) filter (where is_partial), queue
           from {schema}.service_trend where minutes = ? and since between ? and ? and queue <> '' group by queue""";
 
-    /** An idle instance reports every minute. An instance of an earlier release has only the row of its relay. */
+    /** An idle instance reports every minute. One without the rights has only the row of its relay. */
     private static final String INSTANCES = """
         select coalesce(i.name, r.owner), i.host, i.tidings_version, i.application_version, i.queues, i.started_at,
                i.seen_at, i.started_at > now() - interval '1 hour'

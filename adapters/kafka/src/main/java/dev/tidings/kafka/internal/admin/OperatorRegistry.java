@@ -67,7 +67,7 @@ record OperatorRegistry(Cluster cluster, Supplier<List<BrokerNotes>> services) {
             var own = new OwnEntries(new RegistryTable(notes), cluster.layout());
             try {
                 own.table().refresh();
-            } catch (RegistryTable.Refused e) { // earlier releases lack the table
+            } catch (RegistryTable.Refused e) { // the role may lack the right
                 log.debug("{}", Calls.reasonOf(e));
             }
             if (!own.unshared().isEmpty()) tables.add(own);

@@ -38,7 +38,7 @@ public final class PostgresSagaWaits implements SagaWaits {
                     on conflict (name, version, step) do update set types = excluded.types, seen_at = excluded.seen_at)
             select name, version from {schema}.saga_wait_step where step = ''""";
 
-    /** The empty step marks a version that is behind. It has no types, so earlier releases ignore it. */
+    /** The empty step marks a version that is behind. It has no types. */
     private static final String BEHIND = """
             insert into {schema}.saga_wait_step (name, version, step, types) values (?, ?, '', '{}')
                 on conflict (name, version, step) do update set seen_at = excluded.seen_at""";

@@ -59,8 +59,8 @@ class FloorsTest {
         assertThat(floorOfNextOwner()).isEqualTo(FLOOR);
         assertThat(floorOfNextOwner()).isEqualTo(FLOOR);
 
-        take("release 9e1fd961");
-        outbox.lanes().leave("release 9e1fd961");
+        take("without floors");
+        outbox.lanes().leave("without floors");
 
         assertThat(floorOfNextOwner()).isZero();
     }

@@ -126,7 +126,6 @@ class ListeningTest {
         assertThat(pauses).isNotEmpty().allMatch(pause -> pause.compareTo(Duration.ofSeconds(1)) <= 0);
     }
 
-    /** The release 9e1fd961 sends no payload. */
     @ParameterizedTest
     @ValueSource(strings = {"", ", 'wake up'"})
     void a_notification_that_names_no_lanes_is_for_all(String payload) throws SQLException {

@@ -101,17 +101,14 @@ class RetentionTest {
                 .publish(new Placed("o1", 1, false), PublishOptions.none().extension("tenant", "acme"));
         await().until(() -> rows("saga") == 1);
         orders.close();
-        world.execute("""
-            update {schema}.saga set id = '{id}', changed_at = now() - interval '59 days';
-            update {schema}.saga_participation set saga = '{id}'""".replace("{id}", idFrom(60)));
+        world.execute("update {schema}.saga set id = '" + idFrom(60) + "', changed_at = now() - interval '59 days'");
 
         forget(MONTH);
-        assertThat(world.texts("select done #>> '{}' from {schema}.saga_participation where saga <> ''"))
-                .containsExactly("tenant=acme");
+        assertThat(world.texts("select context from {schema}.saga")).containsExactly("tenant=acme");
 
         world.execute("update {schema}.saga set status = 'COMPLETED'");
         forget(MONTH);
-        assertThat(rows("saga_participation where saga <> ''")).isZero();
+        assertThat(rows("saga where context is not null")).isZero();
     }
 
     @Test

@@ -104,7 +104,7 @@ class StoreTest {
         });
     }
 
-    /** Another instance owns the lanes, and is of an earlier release, so the commit must notify it. A message found by polling sends no signal. */
+    /** Another instance owns the lanes, so the commit must notify it. A message found by polling sends no signal. */
     @Test
     void a_commit_wakes_the_relay_at_once() {
         application().withBean(Service.class).run(context -> {
