@@ -9,7 +9,6 @@ import dev.tidings.postgres.fixtures.GrownTables;
 import dev.tidings.postgres.fixtures.PageCount;
 import dev.tidings.postgres.fixtures.Statements;
 import dev.tidings.postgres.fixtures.WaitStatements;
-import dev.tidings.postgres.internal.schema.MigrationScripts;
 import dev.tidings.spi.store.Backlog;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -185,13 +184,13 @@ interface PlansContract {
     @Tag("sample")
     default void functions_that_read_tables_have_planner_hints() throws SQLException {
         GrownTables.small(pool(), "hinted");
-        var names = new TreeSet<>(MigrationScripts.functions());
+        var names = new TreeSet<String>();
         try (var connection = pool().getConnection();
                 var statement = connection.createStatement();
                 var rows = statement.executeQuery("""
                     select p.proname from pg_proc p join pg_namespace n on n.oid = p.pronamespace
-                     where n.nspname = 'hinted' and 'enable_seqscan=off' = any(p.proconfig)""")) {
-            while (rows.next()) names.remove(rows.getString(1));
+                     where n.nspname = 'hinted' and ('enable_seqscan=off' = any(p.proconfig)) is not true""")) {
+            while (rows.next()) names.add(rows.getString(1));
         }
         assertThat(names)
                 .containsExactly(

@@ -103,7 +103,7 @@ class LanesTest {
     }
 
     @Test
-    void beside_an_earlier_release_instances_share_the_lanes_after_each_change() {
+    void beside_a_relay_that_is_behind_instances_share_the_lanes_after_each_change() {
         var one = relays.start("one");
         var two = relays.startBehind("two");
         stage.passes(ofSeconds(30));

@@ -317,7 +317,10 @@ class OwnConsumersTest {
     @Test
     void a_schema_of_the_first_version_is_refused_until_a_client_may_update_it() throws SQLException {
         execute(PostgresBroker.script(schema).replace(BrokerTables.updateScript(new Schema(schema)), ""));
-        assertThatThrownBy(() -> started(PostgresBroker.builder(pool).migrate(false), names.topology()))
+        var refused = PostgresBroker.builder(pool).migrate(false).schema(schema).build();
+        brokers.add(refused);
+        refused.start();
+        assertThatThrownBy(refused.declare(names.topology()).toCompletableFuture()::join)
                 .hasMessageContainingAll("outdated", "--broker --schema " + schema + " --after 1");
         assertThat(select("select {schema}.broker_version()")).containsExactly("1");
 
