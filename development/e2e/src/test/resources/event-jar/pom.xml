@@ -23,6 +23,6 @@
     <java.version>25</java.version>
     <kotlin.version>2.5.0</kotlin.version>
     <lombok.version>1.18.48</lombok.version>
-    <spring-cloud-stream.version>5.0.5</spring-cloud-stream.version>
+    <spring-cloud-stream.version>5.1.1</spring-cloud-stream.version>
   </properties>
 </project>

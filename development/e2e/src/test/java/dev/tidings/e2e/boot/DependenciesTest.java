@@ -103,16 +103,13 @@ class DependenciesTest {
 
     @Test
     void an_unsupported_boot_is_named_at_the_start_unless_tidings_is_off() throws Exception {
-        var projects = List.of(
-                SmallProject.of("3.3.13", FIRST_STARTER).with(JDBC),
-                SmallProject.of("3.4.13", FIRST_STARTER).with(JDBC));
-        var reactor = SmallProject.resolve("old-boot", projects);
+        // Before 3.4, Spring itself refuses the classes of Java 25.
+        var project = SmallProject.of("3.4.13", FIRST_STARTER).with(JDBC);
+        var reactor = SmallProject.resolve("old-boot", List.of(project));
 
-        for (var project : projects) {
-            assertThat(publish(reactor, project))
-                    .contains("APPLICATION FAILED TO START", "Tidings needs Spring Boot 3.5", project.boot());
-            assertThat(publish(reactor, project, "--tidings.enabled=false")).contains("Started Publishes");
-        }
+        assertThat(publish(reactor, project))
+                .contains("APPLICATION FAILED TO START", "Tidings needs Spring Boot 3.5", project.boot());
+        assertThat(publish(reactor, project, "--tidings.enabled=false")).contains("Started Publishes");
     }
 
     @Test

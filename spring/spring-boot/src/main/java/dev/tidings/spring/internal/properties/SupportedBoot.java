@@ -14,11 +14,6 @@ public final class SupportedBoot implements Condition {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-        // With the console on, such an application has always started.
-        if (context.getEnvironment().getProperty("tidings.console.enabled", "").equalsIgnoreCase("true")
-                && context.getEnvironment()
-                        .getProperty("tidings.enabled", "true")
-                        .equalsIgnoreCase("true")) return true;
         return admits(SpringBootVersion.getVersion(), context.getEnvironment().getProperty("tidings.enabled", "true"));
     }
 
