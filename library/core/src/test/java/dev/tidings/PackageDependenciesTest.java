@@ -1,5 +1,6 @@
 package dev.tidings;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -14,11 +15,14 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.tidings.internal.bridge.BrokerSink;
 import dev.tidings.internal.saga.SagaDefinition;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.transaction.JdbcTransactions;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Transactions;
+import dev.tidings.spi.store.Store;
 
 /**
  * Dependencies point one way: the API ← the interfaces of adapters (spi) ← the engines (internal) ← {@link Tidings}.
@@ -57,7 +61,10 @@ class PackageDependenciesTest {
             .ignoreDependency(type(Sink.class), type(BrokerSink.class))
             .ignoreDependency(type(Sink.class), type(Broker.class))
             .ignoreDependency(type(Transactions.class), type(JdbcTransactions.class))
-            .ignoreDependency(type(Saga.class), type(SagaDefinition.class));
+            .ignoreDependency(type(Saga.class), type(SagaDefinition.class))
+            // An adapter hands its internal parts to the engines.
+            .ignoreDependency(type(Store.class), type(StoreParts.class))
+            .ignoreDependency(type(BrokerAdmin.class), resideInAPackage(ROOT + ".internal.broker"));
 
     @ArchTest
     static final ArchRule only_the_composition_root_sees_the_composition_root = noClasses()

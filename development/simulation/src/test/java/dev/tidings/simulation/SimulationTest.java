@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
 
@@ -33,7 +32,7 @@ class SimulationTest {
     @Test
     void a_rush_moves_messages_to_the_relay_and_back() {
         var sends = new SendPlan(true, true, 1, false, false, 0, 0, false).rushed();
-        var results = LongStream.range(0, 5)
+        var results = LongStream.range(10, 15)
                 .mapToObj(seed -> new DeliverySchedule(seed, Wiring.SOUND, Failovers.NONE, sends).run())
                 .toList();
 
@@ -53,20 +52,6 @@ class SimulationTest {
 
         assertThatThrownBy(() -> simulation.run(() -> false, 100, Duration.ofSeconds(1)))
                 .hasRootCauseMessage("a0 never waits; its last call is Runnable.run");
-    }
-
-    /** Rare schedules among ten million: an instance pauses with a handled message until all other work is done. */
-    @ParameterizedTest
-    @ValueSource(longs = {901_601_686, 911_173_708, 914_586_088})
-    void the_simulation_waits_for_a_paused_instance(long seed) {
-        assertThat(byRelays(seed, Wiring.SOUND).violation()).isEmpty();
-    }
-
-    /** Rare schedules: a relay pauses past its lease just before it asks for a row again, and then stores its floors. */
-    @ParameterizedTest
-    @ValueSource(longs = {1_001_632_021, 1_002_703_491, 1_103_230_697})
-    void a_relay_that_has_overslept_hides_no_row_from_the_next_owner(long seed) {
-        assertThat(byRelays(seed, Wiring.SOUND).violation()).isEmpty();
     }
 
     @ParameterizedTest

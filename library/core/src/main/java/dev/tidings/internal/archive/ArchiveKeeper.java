@@ -62,11 +62,21 @@ public final class ArchiveKeeper implements Chore {
 
     /** Refuses a start without the setting while repaired messages wait, because their handlers would use new ids. */
     public void requireStableIds() {
-        var repaired = settings == null ? records.queuesInRepair() : Set.<String>of();
+        var repaired = settings == null ? queuesInRepair() : Set.<String>of();
         if (!repaired.isEmpty())
             throw new ConfigurationException(
                     "A repair has stored messages for " + LogText.of(repaired.toString())
                             + ". Without stable ids, the next services would get their follow-up messages twice. Set tidings.store.archive, or call archive(…) on the builder.");
+    }
+
+    /** An outage does not fail the start. */
+    private Set<String> queuesInRepair() {
+        try {
+            return records.queuesInRepair();
+        } catch (UnavailableException e) { // other parts log the outage
+            log.debug("repairs not read: {}", e.getMessage());
+            return Set.of();
+        }
     }
 
     private void report() {

@@ -7,6 +7,7 @@ import dev.tidings.MessageProperties;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.RouteRecords;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
@@ -50,11 +51,13 @@ class RouteWatchTest {
         }
     };
 
-    private final RouteWatch routes = new RouteWatch(records, withoutPorts(), Environment.system());
+    private final RouteWatch routes = new RouteWatch(records, basicBroker(), Environment.system());
 
-    private static Broker withoutPorts() {
+    private static Broker basicBroker() {
         return (Broker) Proxy.newProxyInstance(
-                Broker.class.getClassLoader(), new Class<?>[] {Broker.class}, (proxy, method, arguments) -> null);
+                Broker.class.getClassLoader(),
+                new Class<?>[] {Broker.class},
+                (proxy, method, arguments) -> BrokerAdmin.basic((Broker) proxy));
     }
 
     private void publish(String key, PublishOutcome outcome) throws SQLException {

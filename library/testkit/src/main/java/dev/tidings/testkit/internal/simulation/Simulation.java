@@ -124,7 +124,8 @@ public final class Simulation implements InstantSource {
                 step();
             } else {
                 if (until.getAsBoolean()) return true;
-                if (now > end || !pass()) return false;
+                // The condition may have started a process.
+                if (now > end || (arriving.isEmpty() && !pass())) return false;
             }
         }
         throw new IllegalStateException("a thread of the simulation failed", failure);
