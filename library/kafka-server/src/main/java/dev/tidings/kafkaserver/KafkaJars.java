@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 /** The class path of a server. Maven downloads it at the first use, into the checkout's {@code target/kafka}. */
 final class KafkaJars {
     static final String VERSION = System.getProperty("tidings.kafka.version", "4.4.0");
-    private static final String MIRROR_MAKER_VERSION = "4.1.1";
-    private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies";
+    private static final String MIRROR_MAKER_VERSION = "4.4.0";
+    private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies";
     private static final int LONGEST_DOWNLOAD_MINUTES = 15;
 
     private KafkaJars() {}
