@@ -14,7 +14,7 @@
   <name>Tidings: examples</name>
 
   <properties>
-    <compiler.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:UnnamedVariable:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity</compiler.checks>
+    <compiler.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:UnnamedVariable:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity</compiler.checks>
   </properties>
 
   <dependencyManagement>
