@@ -106,7 +106,6 @@ public final class Bench implements Callable<Integer> {
                 .map(Target::new)
                 .toList();
         for (var target : targets) require(target);
-        Scenarios.notices(names).forEach(err()::println);
         boolean complete = true;
         var outcomes = new ArrayList<ScenarioResult>();
         for (var scenario : chosen) complete &= run(scenario, plan(scenario), outcomes);

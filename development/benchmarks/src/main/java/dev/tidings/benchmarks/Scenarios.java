@@ -33,32 +33,12 @@ import dev.tidings.benchmarks.scenario.kafka.KafkaWaiting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The scenarios of the command line. */
 record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
-
-    /** Names that earlier releases had, each with its nearest successor. */
-    private static final Map<String, String> RETIRED = Map.ofEntries(
-            Map.entry("pieces", "publish"),
-            Map.entry("both", "consume"),
-            Map.entry("waiting", "consume"),
-            Map.entry("latency", "commit-to-effect"),
-            Map.entry("outbox-latency", "commit-to-effect"),
-            Map.entry("bystanders", "commit-to-effect"),
-            Map.entry("retry", "once"),
-            Map.entry("half-fails", "once"),
-            Map.entry("waiting-once", "once"),
-            Map.entry("event-cases", "events"),
-            Map.entry("event-handling", "events"),
-            Map.entry("event-growth", "events"),
-            Map.entry("slow-sagas", "saga"),
-            Map.entry("backlog", "drain"),
-            Map.entry("held-snapshot", "postgres-held"),
-            Map.entry("startup", "size"));
 
     /** The scenarios that run by default. */
     static final List<Scenario> USUAL = List.of(new Publish(), new Consume());
@@ -101,22 +81,11 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
     List<Scenario> named(List<String> names) {
         if (names.isEmpty()) return usual;
         Set<String> known = all().map(Scenario::name).collect(Collectors.toCollection(LinkedHashSet::new));
-        var current =
-                names.stream().map(name -> RETIRED.getOrDefault(name, name)).toList();
-        for (var name : current)
+        for (var name : names)
             if (!known.contains(name))
                 throw new IllegalArgumentException(
                         "Unknown scenario " + name + ". Choose from: " + String.join(", ", known) + ".");
-        return all().filter(scenario -> current.contains(scenario.name())).toList();
-    }
-
-    /** Returns a line for each retired scenario among these names. */
-    static List<String> notices(List<String> names) {
-        return names.stream()
-                .distinct()
-                .filter(RETIRED::containsKey)
-                .map(name -> "The scenario " + name + " is retired; " + RETIRED.get(name) + " runs instead.")
-                .toList();
+        return all().filter(scenario -> names.contains(scenario.name())).toList();
     }
 
     List<Scenario> withGoals() {
