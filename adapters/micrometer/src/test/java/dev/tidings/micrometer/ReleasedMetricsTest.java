@@ -8,7 +8,9 @@ import dev.tidings.CircuitBreaker;
 import dev.tidings.MessageProperties;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.Trouble;
 import dev.tidings.fixtures.Surface;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.micrometer.TidingsMetricsTest.BellRung;
 import dev.tidings.spi.OutgoingMessage;
@@ -26,7 +28,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Alerts and dashboards that were written for a release keep working. */
+/** Alerts and dashboards that follow the manual of a release keep working. */
 class ReleasedMetricsTest {
 
     private static final String QUEUE = "tower.queue";
@@ -36,7 +38,7 @@ class ReleasedMetricsTest {
     private final TidingsMetrics metrics = TidingsMetrics.of(registry);
 
     @Test
-    void released_metrics_keep_their_names_units_tags_and_buckets() throws IOException {
+    void released_metrics_keep_their_names_units_and_tags() throws IOException {
         handleAnEvent();
         reportEachFailedPublish();
         reportEachBacklog();
@@ -46,7 +48,7 @@ class ReleasedMetricsTest {
             var id = meter.getId();
             // Prometheus appends type and unit to the name.
             surface.add(id.getName(), id.getType() + ":" + (id.getBaseUnit() == null ? "no-unit" : id.getBaseUnit()));
-            for (var tag : id.getTags()) surface.add(id.getName(), tag.getKey() + "=" + tag.getValue());
+            for (var tag : id.getTags()) surface.add(id.getName(), tag.getKey(), tag.getKey() + "=" + tag.getValue());
         });
         surface.assertKeepsReleases();
     }
@@ -102,10 +104,18 @@ class ReleasedMetricsTest {
         var backlogs = Stream.of(Backlog.Place.values())
                 .map(place -> new Backlog(place, "", 1, SECOND))
                 .toList();
-        metrics.sampled(new BusyService(new BrokerStatus.Connected("here"), queues, backlogs, 1));
+        var troubles = Stream.of(TroubleKind.values())
+                .map(kind -> kind.at(QUEUE, 1, "a reason"))
+                .toList();
+        metrics.sampled(new BusyService(new BrokerStatus.Connected("here"), queues, backlogs, 1, troubles));
     }
 
-    private record BusyService(BrokerStatus broker, List<QueueSample> queues, List<Backlog> backlogs, Integer lanes)
+    private record BusyService(
+            BrokerStatus broker,
+            List<QueueSample> queues,
+            List<Backlog> backlogs,
+            Integer lanes,
+            List<Trouble> troubles)
             implements Sample {}
 
     private record BusyQueue(

@@ -6,13 +6,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
-/** Links to the console's pages, and scripts that call its API, keep working. */
+/** Scripts that call the API as the manual of a release shows it keep working. */
 @ExtendWith(TestConsole.Extension.class)
 class ReleasedRoutesTest {
 
     private static final String SCHEMA = "/content/application~1json/schema";
 
-    private final Surface surface = new Surface("console-routes");
+    private final Surface surface = new Surface("console-api");
 
     @Test
     void the_routes_and_described_fields_of_each_release_are_kept(TestConsole console) throws IOException {
@@ -25,8 +25,6 @@ class ReleasedRoutesTest {
     }
 
     private void addOperation(String name, JsonNode operation) {
-        for (var parameter : operation.path("parameters"))
-            surface.add(name + " parameters", parameter.path("name").asString());
         addFields(name + " request", operation.at("/requestBody" + SCHEMA));
         operation.path("responses").forEachEntry((status, answer) -> addFields(name + " " + status, answer.at(SCHEMA)));
     }

@@ -121,7 +121,7 @@ class ExamplesTest {
     }
 
     /** Each example unpacks PostgreSQL into its build directory, unless the programs are there. */
-    private static void sharePrograms(Path buildDirectory) throws IOException {
+    static void sharePrograms(Path buildDirectory) throws IOException {
         var programs = Files.createDirectories(buildDirectory).resolve("postgresql");
         if (Files.isDirectory(programs, LinkOption.NOFOLLOW_LINKS)) return;
         Files.deleteIfExists(programs);

@@ -1,0 +1,28 @@
+package org.example.billing;
+
+import dev.tidings.Publisher;
+import dev.tidings.spring.Subscribe;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Service;
+
+@Service
+class Accounts {
+
+    private final JdbcClient jdbc;
+    private final Publisher publisher;
+
+    Accounts(JdbcClient jdbc, Publisher publisher) {
+        this.jdbc = jdbc;
+        this.publisher = publisher;
+    }
+
+    /** Replaces a {@code @RabbitListener} on the same queue. The row and the event commit together, once. */
+    @Subscribe(queue = "billing.customers")
+    void open(CustomerCreated customer) {
+        long number = jdbc.sql("insert into account (customer_id, email) values (?, ?) returning number")
+                .params(customer.id(), customer.email())
+                .query(Long.class)
+                .single();
+        publisher.publish(new AccountOpened(customer.id(), number));
+    }
+}

@@ -1,0 +1,3 @@
+package org.example.crm;
+
+public record Account(String customerId, long number) {}

@@ -1,0 +1,3 @@
+package org.example.crm;
+
+public record Customer(String id, String email) {}

@@ -1,0 +1,3 @@
+package org.example.kafka.crm;
+
+public record Customer(String id, String email) {}

@@ -1,0 +1,7 @@
+package org.example.sqs;
+
+import dev.tidings.EventType;
+import dev.tidings.Subject;
+
+@EventType("order.changed")
+public record OrderChanged(@Subject String order, int version) {}
