@@ -7,7 +7,11 @@ const MOVED = {
   'guide/choreography.html': 'sagas.html#events-or-a-saga',
   'guide/rebuilding.html': 'projections.html#rebuild-a-read-model',
   'operations/broker-permissions.html': 'broker.html#grant-the-permissions',
-  'operations/tracing.html': 'monitoring.html#logs'
+  'operations/tracing.html': 'monitoring.html#logs',
+  'reference/from-preview-1.html': '../operations/upgrading.html#from-preview-1',
+  'reference/from-preview-2.html': '../operations/upgrading.html#from-preview-2',
+  'reference/from-preview-3.html': '../operations/upgrading.html#from-preview-3',
+  'reference/from-preview-4.html': '../operations/upgrading.html#from-preview-4'
 }
 
 export function publishRedirects(directory: string) {
