@@ -202,7 +202,7 @@ class QueuesCommandTest {
         select tidings.outbox_routes_report('[{"type": "rung", "exchange": "bells", "routing_key": "rung",
                                                "has_reached": true, "is_reached": false, "missed": 1}]');
         select tidings.outbox_unrouted_keep(1::smallint, null, 'bells', 'rung', 'rung', '1', 'urn:a', 'rung', now(), '', '',
-                                            null, null, '')""");
+                                            null, null, '', null)""");
         assertThat(operator.doctor().out())
                 .contains("queues clear-lost --schema tidings", "unrouted send rung --schema tidings");
 

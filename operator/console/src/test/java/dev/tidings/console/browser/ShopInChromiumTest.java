@@ -259,7 +259,7 @@ class ShopInChromiumTest {
                        'routing_key', type, 'has_reached', type <> 'stock.viewed', 'is_reached', false, 'missed', 20)))
               from unnest('{stock.counted,stock.moved,stock.viewed}'::text[]) type;
             select inventory_service.outbox_unrouted_keep(1::smallint, null, 'stock.events', type, type, type, 'urn:a', type,
-                                                          now(), '', '', null, null, '')
+                                                          now(), '', '', null, null, '', null)
               from unnest('{stock.counted,stock.moved}'::text[]) type""");
 
         person.open("flow/unrouted")

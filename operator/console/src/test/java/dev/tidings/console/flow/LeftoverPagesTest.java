@@ -54,7 +54,7 @@ class LeftoverPagesTest {
                        'routing_key', type, 'has_reached', type <> 'new', 'is_reached', false, 'missed', 20)))
               from unnest('{new,rung,cast}'::text[]) type;
             select orders.outbox_unrouted_keep(1::smallint, null, 'bells', type, type, type, 'urn:a', type, now(), '', '',
-                                               null, null, '') from unnest('{rung,cast}'::text[]) type""");
+                                               null, null, '', null) from unnest('{rung,cast}'::text[]) type""");
         var operator = console.operator();
         assertThat(console.viewer().page("flow/unrouted").select("main form")).isEmpty();
         var page = operator.page("flow/unrouted");

@@ -118,16 +118,15 @@ class ReplicasTest {
     }
 
     @Test
-    void without_the_table_no_link_is_made_and_the_error_names_it(TestConsole console) throws Exception {
+    void on_outdated_tables_no_link_is_made_and_the_error_says_why(TestConsole console) throws Exception {
         console.database().execute("""
-            drop table orders.outbox_route, orders.outbox_unrouted, orders.service_topology, orders.archive_place,
-                       orders.archive_loss, orders.archive_outside, orders.operator_note;
-            create or replace function orders.store_last_migration() returns int language sql as 'select 29'""");
+            drop table orders.operator_note;
+            create or replace function orders.store_last_migration() returns int language sql as 'select 31'""");
         var replica = start(TestConsole.TOKEN, console.database());
 
         assertThatThrownBy(replica::loginLink)
                 .isInstanceOfSatisfying(
-                        Refusal.class, e -> assertThat(e.reason()).contains("operator_note"));
+                        Refusal.class, e -> assertThat(e.reason()).contains("has tables older than migration"));
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.tidings.spring.internal.transaction.HoldInTransactions;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,8 @@ import org.postgresql.PGConnection;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -104,11 +107,16 @@ class StoreTest {
         });
     }
 
-    /** Another instance owns the lanes, so the commit must notify it. A message found by polling sends no signal. */
+    /**
+     * Another instance owns the lanes, so the commit must notify it. A message found by polling sends no signal. Under
+     * REPEATABLE READ, the committer leaves a message with a subject to the relay.
+     */
     @Test
     void a_commit_wakes_the_relay_at_once() {
         application().withBean(Service.class).run(context -> {
-            var service = context.getBean(Service.class);
+            var transaction = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+            transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+            var publisher = context.getBean(Publisher.class);
             await().until(StoreTest::allLanesAreOwned);
             database.run("update tidings.outbox_lane set owner = 'another', epoch = epoch + 1,"
                     + " expires_at = now() + interval '1 hour'");
@@ -119,7 +127,8 @@ class StoreTest {
                 var listening = connection.unwrap(PGConnection.class);
 
                 await().until(() -> {
-                    service.berth("Argo");
+                    transaction.executeWithoutResult(
+                            status -> publisher.publish(new ShipSighted(UUID.randomUUID(), "Argo")));
                     return listening.getNotifications(100).length > 0;
                 });
             } finally {
