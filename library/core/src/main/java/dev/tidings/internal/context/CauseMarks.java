@@ -1,6 +1,7 @@
 package dev.tidings.internal.context;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.tidings.AttributeRules;
 import dev.tidings.Message;
@@ -22,17 +23,21 @@ public final class CauseMarks {
     private static final int MOST = 32;
     private static final Pattern MARK = Pattern.compile("[0-9a-f]{8}");
 
-    /** The latest last; null for none. */
-    private static final ThreadLocal<@Nullable List<String>> CURRENT = new ThreadLocal<>();
+    /** The id of the handled message; null for a list. */
+    private final @Nullable String cause;
 
-    /** The id of the message that the thread handles; null for none, and for a list. */
-    private static final ThreadLocal<@Nullable String> CAUSE = new ThreadLocal<>();
+    /** The latest last. */
+    private List<String> marks;
 
-    private CauseMarks() {}
+    private CauseMarks(@Nullable String cause, List<String> marks) {
+        this.cause = cause;
+        this.marks = marks;
+    }
 
     /** Returns the id of the handled message, also in work after its commit, which has no correlation. */
     public static @Nullable String cause() {
-        return CAUSE.get();
+        var current = WorkContext.find(CauseMarks.class);
+        return current == null ? null : current.cause;
     }
 
     public static String markOf(String handler) {
@@ -44,25 +49,25 @@ public final class CauseMarks {
     /** Runs work whose messages also get the marks of these causes. */
     public static <R extends @Nullable Object> R around(List<? extends Message<?>> causes, Callable<R> work)
             throws Exception {
-        var outer = CURRENT.get();
-        var outerCause = CAUSE.get();
-        try {
-            CAUSE.set(causes.size() == 1 ? causes.getFirst().id() : null);
-            for (var cause : causes) on(cause).forEach(CauseMarks::add);
-            return work.call();
-        } finally {
-            CURRENT.set(outer);
-            CAUSE.set(outerCause);
-        }
+        var inner = new CauseMarks(causes.size() == 1 ? causes.getFirst().id() : null, currentMarks());
+        for (var cause : causes) on(cause).forEach(inner::append);
+        return WorkContext.with(inner, work::call);
     }
 
     /** Adds a mark until {@link #around} ends, so that callbacks at the commit have it too. */
     public static void add(String mark) {
-        var before = CURRENT.get();
-        if (before == null) CURRENT.set(List.of(mark));
-        else if (!before.contains(mark))
-            CURRENT.set(Stream.concat(before.stream().skip(before.size() < MOST ? 0 : 1), Stream.of(mark))
-                    .toList());
+        requireNonNull(WorkContext.find(CauseMarks.class), "no handler runs").append(mark);
+    }
+
+    private void append(String mark) {
+        if (!marks.contains(mark))
+            marks = Stream.concat(marks.stream().skip(marks.size() < MOST ? 0 : 1), Stream.of(mark))
+                    .toList();
+    }
+
+    private static List<String> currentMarks() {
+        var current = WorkContext.find(CauseMarks.class);
+        return current == null ? List.of() : current.marks;
     }
 
     public static List<String> on(Message<?> message) {
@@ -74,8 +79,8 @@ public final class CauseMarks {
 
     /** Returns the options with the current marks, if they have room for another extension. */
     public static PublishOptions onto(PublishOptions options) {
-        var marks = CURRENT.get();
-        if (marks == null || options.extensions().size() >= AttributeRules.MOST_EXTENSIONS) return options;
+        var marks = currentMarks();
+        if (marks.isEmpty() || options.extensions().size() >= AttributeRules.MOST_EXTENSIONS) return options;
         return options.extension(EXTENSION, String.join(" ", marks));
     }
 }

@@ -36,7 +36,9 @@ public final class Interception {
     private final boolean surroundsHandlers;
     private final Sharing sharing;
     private final Transactions transactions;
-    private final ThreadLocal<@Nullable Map<String, String>> inherited;
+
+    /** The extensions of a handled message, which only the same instance of Tidings passes on. */
+    private record Inherited(Interception owner, Map<String, String> extensions) {}
 
     /** Which handlers can share a transaction. */
     public enum Sharing {
@@ -49,7 +51,6 @@ public final class Interception {
         NONE
     }
 
-    @SuppressWarnings("ThreadLocalUsage") // one for each instance of Tidings
     private Interception(
             Propagation propagation,
             List<MessageInterceptor> interceptors,
@@ -59,7 +60,7 @@ public final class Interception {
         this.interceptors = List.copyOf(interceptors);
         this.baggage = baggage;
         this.transactions = transactions;
-        this.inherited = new ThreadLocal<>();
+
         var own = interceptors.stream().filter(Interception::overridesHandling).toList();
         if (baggage != null) aroundHandlers.add(baggage);
         aroundHandlers.addAll(own);
@@ -128,10 +129,10 @@ public final class Interception {
     }
 
     private PublishOptions inheriting(PublishOptions given) {
-        var context = inherited.get();
-        if (context == null) return given;
+        var context = WorkContext.find(Inherited.class);
+        if (context == null || !equals(context.owner())) return given;
         var options = given;
-        for (var each : context.entrySet())
+        for (var each : context.extensions().entrySet())
             if (!given.extensions().containsKey(each.getKey()))
                 options = options.extension(each.getKey(), each.getValue());
         return options;
@@ -167,13 +168,8 @@ public final class Interception {
 
     /** Runs work in the context of a message, inside the interceptors. Returns only if the work has returned. */
     public <R> R around(Message<?> message, Work<R> work) throws Exception {
-        var outer = inherited.get();
-        inherited.set(propagation.contextOf(message.extensions()));
-        try {
-            return from(0, message, NOTHING, work);
-        } finally {
-            inherited.set(outer);
-        }
+        var inherited = new Inherited(this, propagation.contextOf(message.extensions()));
+        return WorkContext.with(inherited, () -> from(0, message, NOTHING, work));
     }
 
     /**

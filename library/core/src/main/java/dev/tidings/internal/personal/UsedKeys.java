@@ -3,6 +3,7 @@ package dev.tidings.internal.personal;
 import dev.tidings.Personal;
 import dev.tidings.StoreException;
 import dev.tidings.Transaction;
+import dev.tidings.internal.context.WorkContext;
 import dev.tidings.internal.text.HiddenTexts;
 import java.sql.SQLTransactionRollbackException;
 import java.util.ArrayList;
@@ -27,8 +28,6 @@ import org.slf4j.LoggerFactory;
 public final class UsedKeys {
 
     private static final Logger log = LoggerFactory.getLogger(Personal.class);
-
-    private static final ThreadLocal<@Nullable UsedKeys> OF_THREAD = new ThreadLocal<>();
 
     /** Limits the memory of work that reads a long stream. */
     private static final int MOST_CHARACTERS = 256 * 1024;
@@ -95,15 +94,14 @@ public final class UsedKeys {
     /** Runs work with these keys. Texts of its failure omit the values that it, or work within it, has decrypted. */
     @SuppressWarnings("CatchingUnchecked") // an Error has a text too
     public <R extends @Nullable Object, X extends Exception> R during(Work<R, X> work) throws X {
-        var outer = OF_THREAD.get();
-        OF_THREAD.set(this);
+        var outer = WorkContext.find(UsedKeys.class);
         try {
-            return work.run();
+            return WorkContext.<R, X>with(this, work::run);
         } catch (Throwable e) {
             if (!decrypted.isEmpty()) HiddenTexts.hide(e, texts());
             throw e;
         } finally {
-            OF_THREAD.set(outer); // also null, because the next set() would allocate after a remove()
+
             if (outer != null) decrypted.forEach(outer::decrypted);
         }
     }
@@ -116,31 +114,33 @@ public final class UsedKeys {
 
     /** Runs work as a part of the thread's running work. If there is none, it uses the keys of the transaction. */
     public static <R extends @Nullable Object, X extends Exception> R in(Transaction tx, Work<R, X> work) throws X {
-        return OF_THREAD.get() != null ? work.run() : of(tx).during(work);
+        return WorkContext.find(UsedKeys.class) != null ? work.run() : of(tx).during(work);
     }
 
     /** Returns whether the thread runs a handler, or other work in a transaction of Tidings. All such work has keys. */
     public static boolean isWorkRunning() {
-        return OF_THREAD.get() != null;
+        return WorkContext.find(UsedKeys.class) != null;
     }
 
     /** Runs a read as a part of the thread's running work, or else of a transaction that a framework has begun. */
     public static <R extends @Nullable Object, X extends Exception> R reading(Object transactions, Work<R, X> work)
             throws X {
-        var known = OF_THREAD.get() == null && transactions instanceof Holder holder ? holder.usedKeys() : null;
+        var known = WorkContext.find(UsedKeys.class) == null && transactions instanceof Holder holder
+                ? holder.usedKeys()
+                : null;
         return known == null ? work.run() : known.during(work);
     }
 
     /** Returns the keys of the thread's running work, or else those of the transaction. */
     public static UsedKeys of(Transaction tx) {
-        var known = OF_THREAD.get();
+        var known = WorkContext.find(UsedKeys.class);
         if (known == null && tx instanceof Holder holder) known = holder.usedKeys();
         return known == null ? new UsedKeys() : known;
     }
 
     /** Returns the keys of the thread's running work. Without such work, the result is empty and remembers nothing. */
     static UsedKeys ofThread() {
-        var running = OF_THREAD.get();
+        var running = WorkContext.find(UsedKeys.class);
         return running == null ? new UsedKeys() : running;
     }
 

@@ -2,6 +2,7 @@ package dev.tidings.internal.transaction;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.context.WorkContext;
 import dev.tidings.spi.Transactions;
 import java.sql.Connection;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionLease implements AutoCloseable {
 
-    /** A framework asks its pool directly, so only the thread connects the two. */
-    private static final ThreadLocal<@Nullable ConnectionLease> OF_THREAD = new ThreadLocal<>();
-
     private final Thread thread = Thread.currentThread();
     private final PoolShare share;
     private final @Nullable Deadline deadline;
@@ -34,11 +32,7 @@ public final class ConnectionLease implements AutoCloseable {
     private boolean hasCommitted;
     private boolean hasCommittedEarly;
 
-    /**
-     * Binds the lease to the calling thread, until the close.
-     *
-     * @param isCancelled true from just before Tidings interrupts the handler
-     */
+    /** @param isCancelled true from just before Tidings interrupts the handler */
     public ConnectionLease(
             PoolShare share,
             @Nullable Deadline deadline,
@@ -50,7 +44,6 @@ public final class ConnectionLease implements AutoCloseable {
         this.isolation = isolation;
         this.hasConnection = hasConnection;
         this.isCancelled = isCancelled;
-        OF_THREAD.set(this);
     }
 
     /** Work that may throw one kind of checked exception. */
@@ -58,9 +51,9 @@ public final class ConnectionLease implements AutoCloseable {
         R run() throws X;
     }
 
-    /** Returns null outside a handler. */
+    /** Returns null outside a handler. A framework asks its pool directly, so only the context connects the two. */
     public static @Nullable ConnectionLease ofThread() {
-        return OF_THREAD.get();
+        return WorkContext.find(ConnectionLease.class);
     }
 
     /** Returns whether the last transaction did not begin, or got no connection. */
@@ -189,9 +182,11 @@ public final class ConnectionLease implements AutoCloseable {
     public void abort() {
         var connection = ofTransaction;
         if (connection == null) return;
-        OF_THREAD.set(this); // a lazy connection would wait for the pool, only to be aborted
-        PostgresDriver.abort(connection);
-        OF_THREAD.remove();
+        // Without the lease, a lazy connection would wait for the pool, only to be aborted.
+        WorkContext.with(this, () -> {
+            PostgresDriver.abort(connection);
+            return this;
+        });
     }
 
     /** Frees the place in the pool of a handler that does not end. A pool does not notice an abort. */
@@ -206,7 +201,7 @@ public final class ConnectionLease implements AutoCloseable {
 
     @Override
     public void close() {
-        OF_THREAD.remove();
+
         endLoan();
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.background.FreshThread;
 import dev.tidings.internal.context.Interception;
+import dev.tidings.internal.context.WorkContext;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.transaction.ConnectionLease;
 import dev.tidings.internal.transaction.ConnectionLimiter;
@@ -166,7 +167,7 @@ public final class HandlerCalls {
                 var begun = new HandlerCall(unitOfWork.under(lease), watched, deadline, lease);
                 call = begun;
                 try (lease) {
-                    return work.run(begun);
+                    return WorkContext.with(lease, () -> work.run(begun));
                 } catch (Exception e) {
                     throw lease.isCutOff() ? NotBegunException.of(e) : e;
                 } finally {
