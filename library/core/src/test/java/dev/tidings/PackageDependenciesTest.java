@@ -79,5 +79,11 @@ class PackageDependenciesTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    ROOT + "..", "java..", "javax.sql..", "javax.crypto..", "org.slf4j..", "org.jspecify..");
+                    ROOT + "..",
+                    "java..",
+                    "javax.sql..",
+                    "javax.crypto..",
+                    "jdk.management",
+                    "org.slf4j..",
+                    "org.jspecify..");
 }

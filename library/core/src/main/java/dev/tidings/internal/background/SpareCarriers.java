@@ -1,8 +1,7 @@
 package dev.tidings.internal.background;
 
-import java.util.Arrays;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
+import java.lang.management.ManagementFactory;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +17,10 @@ public final class SpareCarriers {
 
     private static final int MOST_TASKS = 20_000;
     private static final String LIMIT = "jdk.virtualThreadScheduler.maxPoolSize";
-    private static final String CARRIER = "jdk.internal.misc.CarrierThread";
 
     private volatile boolean probeWaits;
     private int lateLooks;
-    private @Nullable ForkJoinPool scheduler;
+    private @Nullable VirtualThreadSchedulerMXBean scheduler;
     private int lent;
 
     /** Returns whether a virtual thread has waited for a carrier during the last calls. Call it at intervals. */
@@ -38,7 +36,7 @@ public final class SpareCarriers {
     /**
      * Raises their number in steps, because idle ones cost time too. Call it whenever they are needed.
      *
-     * @return false if this JVM allows none, or has another kind of scheduler
+     * @return false if this JVM allows none, or lacks the module {@code jdk.management}
      */
     public boolean lendMore() {
         if (scheduler == null) scheduler = findScheduler();
@@ -59,33 +57,28 @@ public final class SpareCarriers {
         if (scheduler != null && kept < lent) lend(scheduler, kept);
     }
 
-    private void lend(ForkJoinPool to, int carriers) {
+    private void lend(VirtualThreadSchedulerMXBean to, int carriers) {
         add(to, carriers - lent);
         lent = carriers;
     }
 
     /** The scheduler starts one only for a task that finds its queue empty, or fills it. */
-    private void startCarrier(ForkJoinPool scheduler) {
-        int active = scheduler.getActiveThreadCount();
+    private void startCarrier(VirtualThreadSchedulerMXBean scheduler) {
+        int active = scheduler.getMountedVirtualThreadCount();
         if (active >= scheduler.getParallelism()) return;
-        for (int i = 0; i < MOST_TASKS && probeWaits && scheduler.getActiveThreadCount() <= active; i++)
-            scheduler.execute(() -> {});
+        for (int i = 0; i < MOST_TASKS && probeWaits && scheduler.getMountedVirtualThreadCount() <= active; i++)
+            Thread.startVirtualThread(() -> {});
     }
 
     /** All instances in a JVM share the scheduler. */
-    private static synchronized void add(ForkJoinPool scheduler, int carriers) {
+    private static synchronized void add(VirtualThreadSchedulerMXBean scheduler, int carriers) {
         scheduler.setParallelism(Math.max(1, scheduler.getParallelism() + carriers));
     }
 
-    /** Java 21 has no {@code VirtualThreadSchedulerMXBean}, but each carrier tells its pool. */
-    private static @Nullable ForkJoinPool findScheduler() {
-        var group = Thread.currentThread().getThreadGroup();
-        while (group.getParent() != null) group = group.getParent();
-        var threads = new Thread[2 * group.activeCount()];
-        int found = group.enumerate(threads);
-        for (var each : Arrays.copyOf(threads, found))
-            if (each instanceof ForkJoinWorkerThread worker
-                    && each.getClass().getName().equals(CARRIER)) return worker.getPool();
-        return null;
+    /** An image of the JDK may lack the module. */
+    private static @Nullable VirtualThreadSchedulerMXBean findScheduler() {
+        return ModuleLayer.boot().findModule("jdk.management").isPresent()
+                ? ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class)
+                : null;
     }
 }

@@ -22,9 +22,6 @@ final class CodecCalls {
     private static final Duration INTERRUPT_AFTER = Duration.ofSeconds(30);
     private static final int MOST_OVERDUE = 256;
 
-    /** Before Java 24, a virtual thread that waits in {@code synchronized} blocks its carrier, and serializers do that. */
-    private static final boolean IS_VIRTUAL = Runtime.version().feature() >= 24;
-
     private static final String THREAD = "tidings-codec";
 
     private final Environment environment;
@@ -45,7 +42,7 @@ final class CodecCalls {
                 ended.countDown();
             }
         };
-        var thread = IS_VIRTUAL ? Thread.ofVirtual().name(THREAD).start(task) : environment.start(THREAD, task);
+        var thread = Thread.ofVirtual().name(THREAD).start(task);
         var deadline = before == 0 ? DEADLINE : BESIDE_OVERDUE;
         try {
             if (environment.await(ended, deadline)) return task.get();

@@ -3,7 +3,6 @@ package dev.tidings.internal.background;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SpareCarriersTest {
@@ -11,11 +10,6 @@ class SpareCarriersTest {
     private static final String LIMIT = "jdk.virtualThreadScheduler.maxPoolSize";
 
     private final SpareCarriers carriers = new SpareCarriers();
-
-    @BeforeEach
-    void startScheduler() throws InterruptedException {
-        Thread.startVirtualThread(() -> {}).join();
-    }
 
     @AfterEach
     void restore() {

@@ -10,9 +10,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * A bounded number of threads for requests, each for a bounded time. The server reads and writes in them, and an
  * interrupt closes the connection. So a client that stalls loses its thread too.
- *
- * <p>They are not virtual. The server of JDK 21 reads and writes inside monitors, so one slow client for each processor
- * would stop all virtual threads of the process.
  */
 final class RequestThreads implements Executor, AutoCloseable {
 
@@ -31,7 +28,7 @@ final class RequestThreads implements Executor, AutoCloseable {
     @Override
     public void execute(Runnable request) {
         if (!free.tryAcquire()) throw new RejectedExecutionException("too many requests at once");
-        Thread.ofPlatform().daemon().name("tidings-console-request").start(() -> {
+        Thread.ofVirtual().name("tidings-console-request").start(() -> {
             try {
                 var deadline = deadlines.schedule(
                         Thread.currentThread()::interrupt, longest.toMillis(), TimeUnit.MILLISECONDS);

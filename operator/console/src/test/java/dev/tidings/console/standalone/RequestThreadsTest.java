@@ -12,7 +12,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
@@ -32,12 +34,33 @@ class RequestThreadsTest {
     }
 
     @Test
-    void a_request_has_a_thread_that_a_slow_client_may_block_on_jdk_21() {
-        var thread = new CompletableFuture<Thread>();
-        try (var threads = new RequestThreads(1, Duration.ofDays(1))) {
-            threads.execute(() -> thread.complete(Thread.currentThread()));
+    void slow_clients_hold_up_no_other_virtual_thread() throws Exception {
+        int clients = 2 * Runtime.getRuntime().availableProcessors();
+        var reading = new CountDownLatch(clients);
+        var loopback = InetAddress.getLoopbackAddress();
+        var server = HttpServer.create(new InetSocketAddress(loopback, 0), clients);
+        server.createContext("/", exchange -> {
+            reading.countDown();
+            exchange.getRequestBody().readAllBytes();
+        });
+        var sockets = new ArrayList<Socket>();
+        try (var threads = new RequestThreads(clients, Duration.ofDays(1))) {
+            server.setExecutor(threads);
+            server.start();
+            for (int i = 0; i < clients; i++) {
+                sockets.add(new Socket(loopback, server.getAddress().getPort()));
+                sockets.getLast()
+                        .getOutputStream()
+                        .write("POST / HTTP/1.1\r\nContent-Length: 9\r\n\r\nslow".getBytes(US_ASCII));
+            }
 
-            assertThat(thread.join().isVirtual()).isFalse();
+            await().until(() -> reading.getCount() == 0);
+
+            var other = Thread.startVirtualThread(() -> {});
+            await().until(() -> !other.isAlive());
+        } finally {
+            for (var socket : sockets) socket.close();
+            server.stop(0);
         }
     }
 
