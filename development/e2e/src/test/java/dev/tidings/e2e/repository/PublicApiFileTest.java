@@ -22,6 +22,9 @@ class PublicApiFileTest {
 
     private static final String INTERNAL = ".internal.";
 
+    /** The types that {@code Store.parts()} and {@code BrokerAdmin} hand to the engines (ADR 55). */
+    private static final Pattern ADAPTERS_PARTS = Pattern.compile("\\.internal\\.(store\\.StoreParts|broker\\.)");
+
     /** Methods that every record has. */
     private static final Pattern INHERITED = Pattern.compile("\\b(equals\\(Object|hashCode\\(|toString\\()\\)");
 
@@ -34,7 +37,9 @@ class PublicApiFileTest {
     void the_public_api_is_the_one_on_file(String module) throws IOException {
         var api = api(module);
 
-        assertThat(api).as("no signature mentions an internal type").noneMatch(line -> line.contains(INTERNAL));
+        assertThat(api)
+                .as("no signature mentions an internal type")
+                .noneMatch(line -> ADAPTERS_PARTS.matcher(line).replaceAll("").contains(INTERNAL));
         var file = Checkout.module(module).resolve("api.txt");
         var now = Path.of("target", "api", module + ".txt");
         Files.createDirectories(now.getParent());

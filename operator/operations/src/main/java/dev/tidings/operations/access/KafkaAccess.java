@@ -58,7 +58,7 @@ public final class KafkaAccess {
         }
     }
 
-    /** Returns the access with the settings of an application's broker; null if the broker is wrapped. */
+    /** Returns the access with the settings of an application's broker; null if it is not Kafka. */
     public static @Nullable KafkaAccess of(Broker broker) {
         // The host is the client itself, also behind a wrapper.
         return broker.admin().host() instanceof KafkaOperations.Source source
