@@ -23,7 +23,7 @@ spec:
           env:
             - {name: SERVER_ADDRESS, value: 0.0.0.0}
             - {name: SERVER_PORT, value: "8080"}
-            - {name: SERVER_FORWARD_HEADERS_STRATEGY, value: native}   # the provider must get the public address
+            - {name: SERVER_REQUEST_HEADER_FORWARDED_STRATEGY, value: native}   # the provider must get the public address
           startupProbe:
             httpGet: {path: /tidings/health, port: http}
             periodSeconds: 5

@@ -1,5 +1,5 @@
 @import dev.tidings.console.web.*
-@import dev.tidings.postgres.EventInspection.OpenAppend
+@import dev.tidings.postgres.internal.inspection.EventInspection.OpenAppend
 @param View view
 @param String service
 @param OpenAppend open

@@ -9,6 +9,8 @@ import dev.tidings.internal.store.EventLog.Append;
 import dev.tidings.internal.store.EventLog.EventContent;
 import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.postgres.fixtures.SharedSchema;
+import dev.tidings.postgres.internal.inspection.EventInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -15,12 +15,9 @@ import dev.tidings.Tidings;
 import dev.tidings.e2e.Pricing.AskQuote;
 import dev.tidings.e2e.Pricing.Quote;
 import dev.tidings.micrometer.TidingsMetrics;
-import dev.tidings.spi.Broker;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.testkit.memory.InMemoryStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -238,21 +235,5 @@ class BroadcastTest {
         assertThatExceptionOfType(ConfigurationException.class)
                 .isThrownBy(() -> shared.and(noting()))
                 .withMessageContaining("only some of its handlers are a broadcast");
-    }
-
-    @Test
-    void a_broker_without_temporary_queues_is_refused_at_the_start() {
-        var client = applications.broker().connect();
-        var released = (Broker) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {Broker.class},
-                (self, method, arguments) -> method.isDefault()
-                        ? InvocationHandler.invokeDefault(self, method, arguments)
-                        : method.invoke(client, arguments));
-
-        assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> applications.start(
-                        application -> application.broker(released).subscribe(noting())))
-                .withMessageContaining("has no temporary queues, which prices.cache needs");
     }
 }

@@ -58,7 +58,7 @@ class LoginTest {
         return SpringApplication.run(
                 ConsoleApplication.class,
                 "--server.port=0",
-                "--server.forward-headers-strategy=native",
+                "--server.request.header.forwarded.strategy=native",
                 "--OIDC_ISSUER=" + provider,
                 "--OIDC_CLIENT_ID=console",
                 "--OIDC_CLIENT_SECRET=secret",

@@ -8,7 +8,7 @@ import dev.tidings.operations.access.DatabaseAccess;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.KafkaAccess;
 import dev.tidings.operations.access.UnreachableException;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.spi.Topology;
 import java.util.List;
 import java.util.Map;

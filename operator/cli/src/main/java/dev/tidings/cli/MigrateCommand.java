@@ -11,7 +11,7 @@ import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.queues.BrokerTables;

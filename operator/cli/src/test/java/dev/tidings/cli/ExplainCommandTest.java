@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.internal.store.MessageHistory.Entry;
 import dev.tidings.internal.store.MessageHistory.Event;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

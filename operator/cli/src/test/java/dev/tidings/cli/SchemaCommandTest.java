@@ -3,7 +3,7 @@ package dev.tidings.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.postgres.Migrations;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -2,7 +2,7 @@ package dev.tidings.console;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,7 +109,7 @@ final class MarkedRows {
         return switch (type) {
             case "text" -> literal(column.equals("data") ? json(column, text) : text);
             case "_text" -> "array[" + literal(text) + "]";
-            case "jsonb" -> literal(json(column, text));
+            case "json", "jsonb" -> literal(json(column, text));
             case "bytea" -> "convert_to(" + literal(json(column, text)) + ", 'UTF8')";
             case "int2", "int4", "int8", "float8" -> "1";
             case "_int8" -> "array[1]";

@@ -1,7 +1,7 @@
 package dev.tidings.operations;
 
 import dev.tidings.operations.text.StorableText;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

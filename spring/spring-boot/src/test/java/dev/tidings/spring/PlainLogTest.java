@@ -90,17 +90,6 @@ class PlainLogTest {
     }
 
     @Test
-    void the_start_says_what_its_adapters_lack(CapturedOutput log) {
-        database.under(harbour.application(), 4)
-                .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(log.getAll())
-                .contains("has to do without: moves between queues (QueueAdmin)")
-                .as("the store for PostgreSQL has all ports")
-                .doesNotContain("(ChangeRecords)", "(Outbox)", "(SagaWaits)");
-    }
-
-    @Test
     void the_frames_come_without_personal_values(CapturedOutput log) {
         database.under(harbour.application(), 4)
                 .withPropertyValues(

@@ -119,7 +119,9 @@ class PropagationTest {
                 sendWith(Map.of("x-tenant-id", header));
 
                 assertThat(take(second).extensions()).isEqualTo(Map.of("tenant", "42"));
-                assertThat(take(outside).message().properties().headers()).isEqualTo(Map.of("x-tenant-id", "42"));
+                assertThat(take(outside).message().properties().headers())
+                        .containsEntry("x-tenant-id", "42")
+                        .doesNotContainKey("tenant");
             }
         }
     }

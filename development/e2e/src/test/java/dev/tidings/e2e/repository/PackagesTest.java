@@ -13,11 +13,9 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.tidings.fixtures.Checkout;
-import dev.tidings.postgres.EventInspection;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.postgres.StoreInspection;
 import dev.tidings.spring.TidingsAutoConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,12 +49,7 @@ class PackagesTest {
             .resideInAPackage("..postgres.internal..")
             .should()
             .accessClassesThat()
-            .belongToAnyOf(
-                    PostgresStore.class,
-                    PostgresBroker.class,
-                    StoreInspection.class,
-                    EventInspection.class,
-                    Migrations.class);
+            .belongToAnyOf(PostgresStore.class, PostgresBroker.class, Migrations.class);
 
     @ArchTest
     static final ArchRule no_part_of_the_starter_knows_the_auto_configuration = noClasses()

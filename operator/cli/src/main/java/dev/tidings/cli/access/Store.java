@@ -14,7 +14,7 @@ import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.queue.QueueRefusal;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.HttpEndpoint;
 import dev.tidings.operations.access.ManagementPlugin;
 import dev.tidings.operations.access.UnreachableException;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

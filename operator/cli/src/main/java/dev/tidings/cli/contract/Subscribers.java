@@ -7,7 +7,7 @@ import dev.tidings.contracts.Contract;
 import dev.tidings.contracts.Readability;
 import dev.tidings.internal.store.Announcements.Announcement;
 import dev.tidings.internal.subscription.RoutePattern;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -8,7 +8,7 @@ import dev.tidings.operations.Service;
 import dev.tidings.operations.event.EventJson;
 import dev.tidings.operations.event.ProjectionReport;
 import dev.tidings.operations.text.Ages;
-import dev.tidings.postgres.EventInspection.OpenAppend;
+import dev.tidings.postgres.internal.inspection.EventInspection.OpenAppend;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

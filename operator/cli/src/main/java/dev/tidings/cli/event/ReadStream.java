@@ -8,7 +8,7 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.event.EventJson;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;

@@ -8,7 +8,7 @@ import dev.tidings.operations.story.Story.Chapter;
 import dev.tidings.operations.story.Story.Told;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.operations.text.Tool;
-import dev.tidings.postgres.Unfinished;
+import dev.tidings.postgres.internal.monitoring.Unfinished;
 import dev.tidings.saga.Sagas.SagaView;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.failed.UnhandledJson;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

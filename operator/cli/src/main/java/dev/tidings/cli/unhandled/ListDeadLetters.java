@@ -11,7 +11,7 @@ import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.failed.CauseScan;
 import dev.tidings.operations.failed.UnhandledJson;
 import dev.tidings.operations.text.Ages;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

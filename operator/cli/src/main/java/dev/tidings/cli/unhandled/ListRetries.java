@@ -8,7 +8,7 @@ import dev.tidings.deadletter.Retries;
 import dev.tidings.deadletter.WaitingMessage;
 import dev.tidings.operations.failed.UnhandledJson;
 import dev.tidings.operations.text.Ages;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.tidings.operations.failed.BodyText;
 import dev.tidings.operations.failed.Letter;
 import dev.tidings.operations.failed.UnhandledJson;
 import dev.tidings.operations.text.JsonLayout;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;

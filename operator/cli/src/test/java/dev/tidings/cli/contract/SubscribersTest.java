@@ -10,7 +10,7 @@ import dev.tidings.contracts.RecordContracts;
 import dev.tidings.internal.store.Announcements.Announcement;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.spi.MessageTypes;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.tidings.operations.access;
 import dev.tidings.StoreException;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.Migrations;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.util.Optional;
 
 /** The remedy for tables that lack migrations. */

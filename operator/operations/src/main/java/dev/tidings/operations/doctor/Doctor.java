@@ -11,7 +11,7 @@ import dev.tidings.operations.access.ManagementPlugin;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.doctor.PostgresInspection.Place;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package dev.tidings.operations.doctor;
 
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Collectors;

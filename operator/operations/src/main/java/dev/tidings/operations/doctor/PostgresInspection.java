@@ -5,7 +5,7 @@ import dev.tidings.operations.access.DatabaseReason;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.flow.Depth;
 import dev.tidings.operations.text.Tool;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import dev.tidings.Trouble;
 import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.text.Sentences;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.util.List;
 
 /** Check that a running instance has each version with open sagas. */

@@ -4,7 +4,7 @@ import dev.tidings.StoreException;
 import dev.tidings.operations.access.MissingMigrations;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.Migrations;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
 import java.util.List;
 

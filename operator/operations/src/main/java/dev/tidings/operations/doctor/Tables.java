@@ -3,7 +3,7 @@ package dev.tidings.operations.doctor;
 import dev.tidings.internal.store.OutboxView.HeldBack;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.Service;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import java.sql.ResultSet;
 import java.sql.SQLException;

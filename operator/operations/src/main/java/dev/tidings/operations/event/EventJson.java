@@ -3,7 +3,7 @@ package dev.tidings.operations.event;
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.ProjectionStatus;
 import dev.tidings.internal.store.EventLog.EventRecord;
-import dev.tidings.postgres.EventInspection.Stream;
+import dev.tidings.postgres.internal.inspection.EventInspection.Stream;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;

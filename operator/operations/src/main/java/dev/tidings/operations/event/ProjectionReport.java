@@ -3,7 +3,7 @@ package dev.tidings.operations.event;
 import dev.tidings.eventstore.ProjectionStatus;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
-import dev.tidings.postgres.EventInspection.OpenAppend;
+import dev.tidings.postgres.internal.inspection.EventInspection.OpenAppend;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

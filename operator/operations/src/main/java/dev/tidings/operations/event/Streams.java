@@ -3,7 +3,7 @@ package dev.tidings.operations.event;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
-import dev.tidings.postgres.EventInspection.Stream;
+import dev.tidings.postgres.internal.inspection.EventInspection.Stream;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.queue.Leftover.OnBroker;
 import dev.tidings.operations.subscription.RecordedQueue;
 import dev.tidings.operations.text.Tool;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.spi.Topology;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.tidings.internal.store.Route;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.services.Answers;
 import dev.tidings.operations.services.Services;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.tidings.operations.doctor.PostgresInspection.Place;
 import dev.tidings.operations.doctor.QueueSchema;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.Migrations;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

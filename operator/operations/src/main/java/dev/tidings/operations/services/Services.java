@@ -16,7 +16,7 @@ import dev.tidings.operations.doctor.PostgresInspection.Place;
 import dev.tidings.operations.doctor.RabbitInspection;
 import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.operations.services.Answers.Answer;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

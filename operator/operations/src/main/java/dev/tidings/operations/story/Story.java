@@ -1,8 +1,8 @@
 package dev.tidings.operations.story;
 
 import dev.tidings.internal.store.MessageHistory.Entry;
-import dev.tidings.postgres.StoreInspection;
-import dev.tidings.postgres.Unfinished;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
+import dev.tidings.postgres.internal.monitoring.Unfinished;
 import dev.tidings.saga.Sagas.SagaView;
 import java.time.Instant;
 import java.util.ArrayList;

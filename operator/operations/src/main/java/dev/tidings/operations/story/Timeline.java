@@ -6,7 +6,7 @@ import dev.tidings.internal.store.MessageHistory.Entry;
 import dev.tidings.internal.store.MessageHistory.Event;
 import dev.tidings.operations.story.Story.Chapter;
 import dev.tidings.operations.story.Story.Told;
-import dev.tidings.postgres.Unfinished;
+import dev.tidings.postgres.internal.monitoring.Unfinished;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package dev.tidings.operations.story;
 
 import dev.tidings.operations.saga.SagaSummary;
 import dev.tidings.operations.story.Story.Told;
-import dev.tidings.postgres.EventInspection.Stream;
+import dev.tidings.postgres.internal.inspection.EventInspection.Stream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

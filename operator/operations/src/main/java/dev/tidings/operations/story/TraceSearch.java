@@ -11,7 +11,7 @@ import dev.tidings.operations.story.Story.Told;
 import dev.tidings.operations.story.Trace.Gap;
 import dev.tidings.operations.story.Trace.Letter;
 import dev.tidings.operations.story.Trace.Reach;
-import dev.tidings.postgres.EventInspection.Stream;
+import dev.tidings.postgres.internal.inspection.EventInspection.Stream;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;

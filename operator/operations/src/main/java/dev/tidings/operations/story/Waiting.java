@@ -1,6 +1,6 @@
 package dev.tidings.operations.story;
 
-import dev.tidings.postgres.Unfinished;
+import dev.tidings.postgres.internal.monitoring.Unfinished;
 import org.jspecify.annotations.Nullable;
 
 /**

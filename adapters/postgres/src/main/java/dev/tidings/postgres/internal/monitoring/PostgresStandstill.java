@@ -1,11 +1,10 @@
 package dev.tidings.postgres.internal.monitoring;
 
-import dev.tidings.postgres.Standstill;
-import dev.tidings.postgres.Standstill.Blocked;
-import dev.tidings.postgres.Standstill.Failing;
-import dev.tidings.postgres.Standstill.Overdue;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
+import dev.tidings.postgres.internal.monitoring.Standstill.Blocked;
+import dev.tidings.postgres.internal.monitoring.Standstill.Failing;
+import dev.tidings.postgres.internal.monitoring.Standstill.Overdue;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

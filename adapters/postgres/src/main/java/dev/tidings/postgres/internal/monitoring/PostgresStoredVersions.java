@@ -1,6 +1,5 @@
 package dev.tidings.postgres.internal.monitoring;
 
-import dev.tidings.postgres.StoredVersion;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.spi.store.Backlog.Place;

@@ -3,7 +3,6 @@ package dev.tidings.postgres.internal.monitoring;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.text.OrderKey;
-import dev.tidings.postgres.Unfinished;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.internal.store.OutboxSignal;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.postgres.StoreInspection;
 import dev.tidings.postgres.fixtures.OneSession;
 import dev.tidings.postgres.fixtures.World;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;

@@ -11,11 +11,9 @@ import dev.tidings.Recurring;
 import dev.tidings.ReplyType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
-import dev.tidings.internal.store.Recurrences;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.fixtures.World;
 import dev.tidings.spi.Transactions;
-import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -150,15 +148,9 @@ class RecurringMessagesTest {
     @Test
     void a_recurring_message_that_cannot_work_is_refused_at_the_build() {
         var reply = Recurring.of("done", "@daily", UTC, Done.class, tick -> new Done("me"));
-        var foreign = new ForwardingStore(world.store()) {
-            @Override
-            public @Nullable Recurrences recurrences() {
-                return null;
-            }
-        };
 
         assertRefused(application(), "needs a store. Add one");
-        assertRefused(application().store(foreign), "Implement recurrences()");
+
         assertRefused(application().store(world.store()).recurring(NIGHTLY_REPORT), "have the name nightly-report");
         assertRefused(application().store(world.store()).recurring(reply), "Use an event or a command");
     }

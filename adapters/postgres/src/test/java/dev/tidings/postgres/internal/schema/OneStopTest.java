@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.StoreException;
 import dev.tidings.postgres.Migrations;
-import dev.tidings.postgres.StoreInspection;
 import dev.tidings.postgres.fixtures.World;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.postgres.internal.outbox.PostgresArchive;
 import java.sql.SQLException;
 import java.util.List;

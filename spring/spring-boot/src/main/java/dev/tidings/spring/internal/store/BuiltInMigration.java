@@ -4,7 +4,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.MissingTablesException;
 import dev.tidings.StoreException;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.spi.DatabaseOutage;
 import java.sql.SQLException;
 import javax.sql.DataSource;

@@ -1,6 +1,6 @@
 package dev.tidings.spring.internal.store;
 
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.spi.DatabaseOutage;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -6,7 +6,7 @@ import dev.tidings.StoreException;
 import dev.tidings.UnavailableException;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spring.internal.properties.InvalidPropertyException;
 import java.sql.SQLException;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.spring.Database;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -8,7 +8,7 @@ import dev.tidings.Transaction;
 import dev.tidings.fixtures.Checkout;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spring.Database;
 import dev.tidings.spring.Fleet.LogWritten;

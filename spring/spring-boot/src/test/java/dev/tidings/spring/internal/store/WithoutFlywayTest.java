@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.postgres.Migrations;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.inspection.StoreInspection;
 import dev.tidings.spring.Database;
 import dev.tidings.spring.Fleet.ShipSighted;
 import dev.tidings.spring.Harbour;

@@ -1,4 +1,4 @@
-package dev.tidings.postgres;
+package dev.tidings.postgres.internal.inspection;
 
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.store.EventLog;

@@ -1,4 +1,4 @@
-package dev.tidings.postgres;
+package dev.tidings.postgres.internal.monitoring;
 
 import dev.tidings.spi.store.Backlog.Place;
 import org.jspecify.annotations.Nullable;

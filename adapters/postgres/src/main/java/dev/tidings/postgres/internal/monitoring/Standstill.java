@@ -1,4 +1,4 @@
-package dev.tidings.postgres;
+package dev.tidings.postgres.internal.monitoring;
 
 import java.time.Duration;
 import java.time.LocalDate;

@@ -1,4 +1,4 @@
-package dev.tidings.postgres;
+package dev.tidings.postgres.internal.inspection;
 
 import dev.tidings.Pauses;
 import dev.tidings.Trouble;
@@ -23,6 +23,9 @@ import dev.tidings.postgres.internal.jdbc.SqlTexts;
 import dev.tidings.postgres.internal.monitoring.PostgresStandstill;
 import dev.tidings.postgres.internal.monitoring.PostgresStoredVersions;
 import dev.tidings.postgres.internal.monitoring.PostgresUnfinished;
+import dev.tidings.postgres.internal.monitoring.Standstill;
+import dev.tidings.postgres.internal.monitoring.StoredVersion;
+import dev.tidings.postgres.internal.monitoring.Unfinished;
 import dev.tidings.postgres.internal.outbox.PostgresOutboxView;
 import dev.tidings.postgres.internal.saga.MissingSagaVersions;
 import dev.tidings.postgres.internal.saga.PostgresSagas;
