@@ -35,6 +35,7 @@ final class TraceParent {
         INSTANCE;
 
         @Override
+        @SuppressWarnings("deprecation") // it is abstract in the versions that Spring Boot chooses
         public Iterable<String> keys(Map<String, String> carrier) {
             return carrier.keySet();
         }

@@ -25,6 +25,7 @@ final class GatheredWrites extends BufferedOutputStream {
     }
 
     @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // it reads only the counter, and super.flush() locks
     public void flush() throws IOException {
         if (gathering.get() == 0) super.flush();
     }

@@ -206,7 +206,7 @@ class ReservationsTest {
     }
 
     private Outbox outbox() {
-        return (Outbox) requireNonNull(parts).outbox();
+        return requireNonNull(parts).outbox();
     }
 
     private static Reservation wanted(@Nullable String subject, long first, long ticket) {
