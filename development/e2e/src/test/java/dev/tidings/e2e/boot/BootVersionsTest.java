@@ -132,7 +132,8 @@ class BootVersionsTest {
     }
 
     private static void aFailedCommitHasTheExceptionOfSpring(RunningApplication application) throws Exception {
-        var withoutMessage = application.post("/orders/failed-commit/false", "plain").body();
+        var withoutMessage =
+                application.post("/orders/failed-commit/false", "plain").body();
 
         assertThat(application.post("/orders/failed-commit/true", "publishing").body())
                 .endsWith("Exception")

@@ -1,8 +1,10 @@
 package dev.tidings.torture.report;
 
 import dev.tidings.torture.ledger.Answer;
+import java.io.Console;
 import java.io.PrintStream;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Progress of a run: a line that changes on a terminal, or a new line every 10 s elsewhere. For one run. Thread-safe.
@@ -36,8 +38,9 @@ public final class Progress {
 
     /** Uses the terminal of this process, if there is one. */
     public static Progress here(PrintStream out) {
-        var console = System.console();
-        boolean terminal = console != null && console.isTerminal();
+        boolean terminal = Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .isPresent();
         return new Progress(out, terminal, terminal && System.getenv("NO_COLOR") == null);
     }
 
