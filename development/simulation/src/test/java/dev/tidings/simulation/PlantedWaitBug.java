@@ -41,10 +41,9 @@ enum PlantedWaitBug implements Wiring {
     private static SagaWaits preferringTheSecond(SagaWaits sound) {
         return PortStub.of(SagaWaits.class, sound, (method, real) -> {
             var answer = real.call();
-            if (!(answer instanceof SagaWaits.Kept first)) return answer;
-            real.arguments()[3] = first.position();
-            var second = real.call();
-            return second == null ? first : second;
+            if (!(answer instanceof SagaWaits.Next first) || first.event() == null) return answer;
+            real.arguments()[3] = first.event().position();
+            return real.call() instanceof SagaWaits.Next second && second.event() != null ? second : first;
         });
     }
 }

@@ -64,7 +64,7 @@ public final class OutboxContender implements Contender {
                 .source("urn:tidings:benchmarks")
                 .broker(RabbitBroker.builder(place.broker()).build())
                 .format(CloudEventsJson.format())
-                .store(new WatchedStore(PostgresStore.of(pool, Schemas.own(Schemas.SCHEMA)), watch))
+                .store(WatchedStore.of(PostgresStore.of(pool, Schemas.own(Schemas.SCHEMA)), watch))
                 .types(Measured.class)
                 .build();
         tidings.start();

@@ -1,27 +1,24 @@
 package dev.tidings.benchmarks.contender;
 
-import dev.tidings.internal.store.Outbox;
-import dev.tidings.internal.store.OutboxParts;
-import dev.tidings.internal.store.OutboxRecord;
-import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.sql.SQLException;
-import java.util.Collection;
+import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
-/** A store that reports the relay's claims, and each removal from the outbox. */
-final class WatchedStore extends ForwardingStore {
+/**
+ * Reports the relay's claims, and each removal from the outbox. It names no part of a store, so that it also runs with the
+ * jars of an earlier release.
+ */
+final class WatchedStore {
 
-    private final Store store;
     private final Watch watch;
 
-    WatchedStore(Store store, Watch watch) {
-        super(store);
-        this.store = store;
+    private WatchedStore(Watch watch) {
         this.watch = watch;
     }
 
@@ -35,67 +32,49 @@ final class WatchedStore extends ForwardingStore {
         default void gone(int rows) {}
     }
 
-    @Override
-    public OutboxParts outbox() {
-        var parts = store.parts().outbox();
-        return new OutboxParts(
-                watched(parts.outbox()),
-                parts.schedule(),
-                parts.lanes(),
-                new Records(parts.records(), watch),
-                parts.signal());
+    static Store of(Store store, Watch watch) {
+        return (Store) new WatchedStore(watch).watched(store);
     }
 
-    /** A proxy keeps {@code Outbox}, and also links against a release without that interface. */
-    private Outbox watched(Outbox outbox) {
-        return (Outbox) Proxy.newProxyInstance(
-                getClass().getClassLoader(), ClassUtils.getAllInterfaces(outbox), (self, method, arguments) -> {
-                    try {
-                        var result = method.invoke(outbox, arguments);
-                        if (method.getName().equals("settle") && arguments[0] instanceof List<?> confirmed)
-                            watch.gone(confirmed.size());
-                        return result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+    private Object watched(Object part) {
+        return Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                ClassUtils.getAllInterfaces(part),
+                (self, method, arguments) -> call(part, method, arguments));
     }
 
-    private record Records(OutboxRecords records, Watch watch) implements OutboxRecords {
-
-        @Override
-        public Claim claim(String owner, List<Position> positions, Limit limit) throws SQLException {
-            long askedAt = System.nanoTime();
-            var claim = records.claim(owner, positions, limit);
-            if (!claim.rows().isEmpty()) watch.claimed(askedAt, System.nanoTime() - askedAt);
-            return claim;
+    private @Nullable Object call(Object part, Method method, Object[] arguments) throws Throwable {
+        long askedAt = System.nanoTime();
+        Object result;
+        try {
+            result = method.invoke(part, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
         }
-
-        @Override
-        public int remove(String owner, Collection<Settled> rows) throws SQLException {
-            int removed = records.remove(owner, rows);
-            watch.gone(removed);
-            return removed;
+        long nanos = System.nanoTime() - askedAt;
+        switch (method.getName()) {
+            case "parts" -> result = watched(result);
+            case "outbox" -> result = watchedOutbox(result);
+            case "settle" -> watch.gone(((List<?>) arguments[0]).size());
+            case "remove" -> watch.gone((Integer) result);
+            case "claim" -> {
+                var rows = (List<?>) result.getClass().getMethod("rows").invoke(result);
+                if (!rows.isEmpty()) watch.claimed(askedAt, nanos);
+            }
+            default -> {}
         }
+        return result;
+    }
 
-        @Override
-        public void hold(String owner, Collection<OutboxRecord.Held> rows) throws SQLException {
-            records.hold(owner, rows);
+    /** Copies the record with the parts of the outbox. */
+    private Object watchedOutbox(Object parts) throws ReflectiveOperationException {
+        var components = parts.getClass().getRecordComponents();
+        var values = new Object[components.length];
+        for (int i = 0; i < values.length; i++) {
+            var value = components[i].getAccessor().invoke(parts);
+            values[i] = List.of("outbox", "records").contains(components[i].getName()) ? watched(value) : value;
         }
-
-        @Override
-        public Place freeStranded(String owner, Place from) throws SQLException {
-            return records.freeStranded(owner, from);
-        }
-
-        @Override
-        public void storeFloors(String owner, Collection<Floor> floors) throws SQLException {
-            records.storeFloors(owner, floors);
-        }
-
-        @Override
-        public List<Floor> takeFloors(String owner, Collection<Integer> lanes) throws SQLException {
-            return records.takeFloors(owner, lanes);
-        }
+        var types = Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        return parts.getClass().getConstructor(types).newInstance(values);
     }
 }

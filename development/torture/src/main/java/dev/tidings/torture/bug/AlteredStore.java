@@ -5,11 +5,14 @@ import dev.tidings.internal.store.Lanes;
 import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.OutboxRecords;
+import dev.tidings.internal.store.Reservation;
 import dev.tidings.internal.store.Returns;
 import dev.tidings.internal.store.Unhandled;
 import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.internal.simulation.ForwardingStore;
+import java.sql.Connection;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** A store with some parts replaced. */
@@ -50,9 +53,15 @@ final class AlteredStore extends ForwardingStore {
         return outbox(new OutboxParts(outbox.outbox(), outbox.schedule(), lanes, outbox.records(), outbox.signal()));
     }
 
-    /** A wrapper of this port cannot reserve rows, so the relay sends all messages. */
+    /** The changed outbox refuses each reservation, so all messages pass its method {@code add} and the relay. */
     AlteredStore writing(UnaryOperator<Outbox> change) {
-        var writing = change.apply(outbox.outbox());
+        var changed = change.apply(outbox.outbox());
+        var writing = MethodReplacement.method(Outbox.class, "reserve", (arguments, right) -> {
+                    var messages = ((List<?>) arguments[1]).stream().map(each -> ((Reservation) each).message());
+                    changed.add((Connection) arguments[0], messages.toList());
+                    return null;
+                })
+                .apply(changed);
         return outbox(new OutboxParts(writing, outbox.schedule(), outbox.lanes(), outbox.records(), outbox.signal()));
     }
 

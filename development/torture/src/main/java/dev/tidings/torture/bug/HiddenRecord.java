@@ -1,10 +1,10 @@
 package dev.tidings.torture.bug;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.tidings.internal.store.ServiceRecords;
+import dev.tidings.StoreException;
+import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.internal.simulation.ForwardingStore;
+import java.sql.SQLException;
 
 /** A store that hides what the service was, so that Tidings notices no change. */
 public final class HiddenRecord extends ForwardingStore {
@@ -13,9 +13,12 @@ public final class HiddenRecord extends ForwardingStore {
         super(store);
     }
 
-    /** The wrapper lacks the other interfaces of the records. */
+    /** Refuses to read, as for a role without rights on the record. */
     @Override
-    public ServiceRecords serviceRecords() {
-        return MethodReplacement.wrap(ServiceRecords.class, requireNonNull(super.serviceRecords()));
+    public ChangeRecords changes() {
+        return MethodReplacement.method(ChangeRecords.class, "read", (arguments, right) -> {
+                    throw new StoreException("the record is hidden", new SQLException("permission denied", "42501"));
+                })
+                .apply(super.changes());
     }
 }

@@ -35,7 +35,10 @@ final class InboxBug {
                     "lost-ack,lost-ack,reset",
                     () -> DefectPatch.store(store -> store.inbox(method(Inbox.class, "add", (arguments, right) -> {
                                 // The driver's own connection holds no write back, so the inbox answers.
-                                right.call(((Connection) arguments[0]).unwrap(PGConnection.class), arguments[1]);
+                                right.call(
+                                        ((Connection) arguments[0]).unwrap(PGConnection.class),
+                                        arguments[1],
+                                        arguments[2]);
                                 return true;
                             }))
                             .inbox(sightings(sighting ->
@@ -146,7 +149,7 @@ final class InboxBug {
                 .inbox(method(Inbox.class, "add", (arguments, right) -> {
                     var changed = new ArrayList<InboxKey>();
                     for (var each : (List<?>) arguments[1]) changed.add(change.apply((InboxKey) each));
-                    return right.call((Connection) arguments[0], changed);
+                    return right.call(arguments[0], changed, arguments[2]);
                 })));
     }
 }

@@ -36,14 +36,6 @@ final class MethodReplacement {
                 }));
     }
 
-    /** Returns a wrapper that replaces nothing. */
-    static <T> T wrap(Class<T> port, T original) {
-        return port.cast(Proxy.newProxyInstance(
-                port.getClassLoader(),
-                new Class<?>[] {port},
-                (proxy, method, arguments) -> right(original, method, arguments)));
-    }
-
     private static @Nullable Object right(Object original, Method method, Object... arguments) throws Throwable {
         try {
             return method.invoke(original, arguments);

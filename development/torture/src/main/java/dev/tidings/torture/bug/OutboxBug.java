@@ -162,8 +162,7 @@ final class OutboxBug {
     /** A defect that shows only in a busy relay. Its processes reserve no rows. */
     private static SeededBug ofRelay(
             String word, String what, String hazard, String faults, Supplier<DefectPatch> patch) {
-        var relayOnly =
-                DefectPatch.store(store -> store.writing(outbox -> MethodReplacement.wrap(Outbox.class, outbox)));
+        var relayOnly = DefectPatch.store(store -> store.writing(UnaryOperator.identity()));
         return SeededBug.of(word, what, hazard, faults, () -> patch.get().and(relayOnly));
     }
 

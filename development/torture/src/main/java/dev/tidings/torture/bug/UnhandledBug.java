@@ -84,7 +84,9 @@ final class UnhandledBug {
                                     store.inbox(method(Inbox.class, "add", (arguments, right) -> {
                                         // The driver's own connection holds no write back, so the inbox answers.
                                         right.call(
-                                                ((Connection) arguments[0]).unwrap(PGConnection.class), arguments[1]);
+                                                ((Connection) arguments[0]).unwrap(PGConnection.class),
+                                                arguments[1],
+                                                arguments[2]);
                                         return true;
                                     }))))),
             SeededBug.of(

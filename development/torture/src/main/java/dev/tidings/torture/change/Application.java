@@ -79,7 +79,8 @@ final class Application {
                 .retry(BACKOFF);
         if (queue.ordered()) subscription = subscription.ordered();
         if (queue.batched()) subscription = subscription.batched(8);
-        for (var former : queue.formerly()) subscription = subscription.formerly(former);
+        // Without the record, formerly would fail the start.
+        if (!WorkerSettings.hasBug()) for (var former : queue.formerly()) subscription = subscription.formerly(former);
         for (int type : queue.types())
             subscription = subscription.on(Event.TYPES.get(type), (message, tx) -> {
                 int number = message.data().number();
