@@ -20,9 +20,6 @@ final class Connector {
 
     private static final Logger log = LoggerFactory.getLogger(Connector.class);
 
-    /** Bytes for the headers that a broker adds to a message, such as {@code x-delivery-count}. */
-    private static final int ADDED_BY_BROKER = 1 << 20;
-
     private final RabbitAddress address;
     private final @Nullable SSLContext sslContext;
     private final Rotation rotation;
@@ -80,14 +77,14 @@ final class Connector {
     }
 
     /**
-     * A broker cannot split the headers of a message, so its own headers may exceed the agreed size of a frame. The
-     * client would close the connection at each delivery of that message. Its API has no setting for this limit.
+     * A broker cannot split the headers of a message, so headers from other ways in may exceed the agreed size of a frame.
+     * The client would close the connection at each delivery of that message. Its API has no setting for this limit.
      */
     private static void acceptLargerFrames(Connection connection) {
         int agreed = connection.getFrameMax();
         try {
             if (agreed > 0 && connection instanceof AMQConnection known)
-                known.getFrameHandler().setFrameMax(Math.clamp((long) agreed + ADDED_BY_BROKER, 0, Integer.MAX_VALUE));
+                known.getFrameHandler().setFrameMax(Math.max(agreed, ReadableFrames.LONGEST_HEADER));
         } catch (LinkageError e) {
             // The clients of Spring Boot 3.5 to 4.1 have neither the method nor the limit.
         }

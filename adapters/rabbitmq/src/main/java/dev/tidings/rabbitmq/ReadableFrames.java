@@ -20,6 +20,8 @@ final class ReadableFrames extends InputStream {
     /** Type, channel and size, before the payload of a frame. One byte follows the payload. */
     private static final int PREFIX = 7;
 
+    static final int LONGEST_HEADER = Math.clamp(OversizedBodies.LONGEST, 0, Integer.MAX_VALUE / 2);
+
     private final DataInputStream in;
     private final OversizedBodies oversized = new OversizedBodies();
 
@@ -70,7 +72,7 @@ final class ReadableFrames extends InputStream {
     }
 
     private void frame(int type, int channel, long size) throws IOException {
-        if (type == AMQP.FRAME_HEADER && size <= Math.min(OversizedBodies.LONGEST, Integer.MAX_VALUE / 2)) {
+        if (type == AMQP.FRAME_HEADER && size <= LONGEST_HEADER) {
             var payload = in.readNBytes((int) size); // takes memory only for bytes that arrive
             if (payload.length < size) throw new EOFException();
             take(type, channel, readable(channel, payload), in.readByte());

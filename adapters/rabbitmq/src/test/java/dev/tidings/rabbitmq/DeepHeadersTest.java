@@ -72,6 +72,27 @@ class DeepHeadersTest {
                 .isEqualTo(Map.of("tables", tables(32), "arrays", arrays(32)));
     }
 
+    /** The management API and other protocols have no limit for a frame. */
+    @Test
+    void a_header_that_is_far_larger_than_a_frame_arrives() throws Exception {
+        consume("wide.queue");
+        publish("wide.queue", Map.of("first", "f"));
+        await().until(() -> received.size() == 1); // the consumer has agreed on the usual size
+        var wide = "w".repeat(2 << 20);
+        node.ctl("eval", "application:set_env(rabbit, frame_max, 4194304).");
+        try {
+            other.close();
+            connect();
+        } finally {
+            node.ctl("eval", "application:set_env(rabbit, frame_max, 131072).");
+        }
+
+        publish("wide.queue", Map.of("wide", wide));
+
+        await().until(() -> received.size() == 2);
+        assertThat(received.getLast().properties().text("wide")).hasSameSizeAs(wide);
+    }
+
     @Test
     void a_deep_header_does_not_affect_other_queues() throws Exception {
         declared("poisoned.queue");
