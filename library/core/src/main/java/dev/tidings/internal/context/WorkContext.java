@@ -10,6 +10,7 @@ public final class WorkContext {
 
     private static final ScopedValue<WorkContext> CURRENT = ScopedValue.newInstance();
 
+    private final Thread thread = Thread.currentThread();
     private final Object part;
     private final @Nullable WorkContext outer;
 
@@ -31,7 +32,9 @@ public final class WorkContext {
         return null;
     }
 
+    /** A subtask of a structured scope inherits the binding. But the parts are not thread-safe, so it must not see them. */
     private static @Nullable WorkContext current() {
-        return CURRENT.isBound() ? CURRENT.get() : null;
+        var bound = CURRENT.isBound() ? CURRENT.get() : null;
+        return bound != null && bound.thread.equals(Thread.currentThread()) ? bound : null;
     }
 }
