@@ -16,7 +16,9 @@ import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.fixtures.RoundTrips;
 import dev.tidings.fixtures.RoundTrips.Step;
-import dev.tidings.internal.store.ServiceRecords;
+import dev.tidings.internal.store.ArchiveRecords;
+import dev.tidings.internal.store.ChangeRecords;
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.postgres.fixtures.Moved;
 import dev.tidings.postgres.fixtures.OrderServices;
 import dev.tidings.postgres.fixtures.Orders;
@@ -26,6 +28,7 @@ import dev.tidings.postgres.fixtures.Orders.ReserveGoods;
 import dev.tidings.postgres.fixtures.World;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.internal.simulation.ForwardingStore;
+import dev.tidings.testkit.memory.InMemoryStore;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -149,10 +152,16 @@ class RoundTripsTest {
         var pool = world.pool(own -> own.addDataSourceProperty("socketFactory", RoundTrips.class.getName()));
         var store = PostgresStore.of(pool, world.schema());
         var withoutPast = new ForwardingStore(store) {
+            private final StoreParts memory = InMemoryStore.create().parts();
+
             @Override
-            @SuppressWarnings("UnnecessaryMethodReference") // it hides the other interfaces
-            public ServiceRecords serviceRecords() {
-                return store.parts().serviceRecords()::record;
+            public ChangeRecords changes() {
+                return memory.changes();
+            }
+
+            @Override
+            public ArchiveRecords archive() {
+                return memory.archive();
             }
         };
 

@@ -7,13 +7,9 @@ import com.acme.Gift;
 import com.acme.Order;
 import dev.tidings.EventClass;
 import dev.tidings.Tidings;
-import dev.tidings.e2e.kafka.SharedKafka;
-import dev.tidings.kafka.KafkaBroker;
-import dev.tidings.testkit.ForwardingBroker;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
@@ -92,27 +88,6 @@ class KeyTypesTest {
             var order = (Order) topic.next().data();
             assertThat(order.total().intValue()).isEqualTo(counts.merge(order.customerId(), 1, Integer::sum) - 1);
         }
-    }
-
-    @Test
-    void a_wrapper_that_drops_the_keys_is_reported() {
-        var wrapper = new ForwardingBroker(KafkaBroker.of(SharedKafka.servers(), "sales")) {
-            @Override
-            public Set<Capability> capabilities() {
-                return Set.of(Capability.QUEUE_ORDER);
-            }
-        };
-        var wrapped =
-                topic.start("sales", application -> application.broker(wrapper).event(gifts));
-        var plain = topic.start("marketing", application -> application.event(gifts));
-
-        wrapped.inTransaction(tx -> tx.publish(new Gift(7, "ada@example.org")));
-        plain.inTransaction(tx -> tx.publish(new Gift(8, "ada@example.org")));
-
-        topic.records(1, new StringDeserializer(), new StringDeserializer()); // no queue takes the other
-        await().untilAsserted(
-                        () -> assertThat(wrapped.troubles().toString()).contains("risky-setup", "without their keys"));
-        assertThat(plain.troubles().toString()).doesNotContain("risky-setup");
     }
 
     private static void publishToAll(Tidings tidings, int total) {

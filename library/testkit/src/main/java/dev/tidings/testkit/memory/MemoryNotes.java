@@ -17,7 +17,7 @@ final class MemoryNotes implements BrokerNotes {
 
     @Override
     public synchronized void write(Map<String, String> changed, Set<String> removed) {
-        notes.putAll(changed);
         notes.keySet().removeAll(removed);
+        notes.putAll(changed);
     }
 }

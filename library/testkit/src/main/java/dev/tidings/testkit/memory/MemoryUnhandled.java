@@ -337,6 +337,7 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
         var key = row.messageOn(heir).key();
         if (key != null && isWaiting(key)) return;
         var copy = row.copy(++lastId, heir);
+        copy.handedOver(copy.message, database.now());
         if (key != null) ids.put(MessageIdentity.of(key), copy.id);
         rows.put(copy.id, copy);
     }
@@ -351,6 +352,9 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
             else if (row.state == State.BEHIND) troubleBehind(row, now).ifPresent(all::add);
             else if (row.state == State.RETRY && isFirst(row))
                 MemoryTroubles.ifLate(TroubleKind.RETRIES_STUCK, row.queue(), requireNonNull(row.dueAt), now)
+                        .map(late -> row.isSuspect()
+                                ? new Trouble(late.code(), late.name(), 1, late.age(), "an attempt never ended")
+                                : late)
                         .forEach(all::add);
         }
         return all;

@@ -188,7 +188,10 @@ final class MemoryUnhandledRow {
     void handedOver(UnhandledMessage moved, Instant now) {
         boolean hasFailed = state == State.RETRY || state == State.DEAD;
         if (hasFailed && failure != null && failure.reason().equals("unknown-type")) recalled(now);
-        if (!moved.queue().equals(queue())) token++;
+        if (!moved.queue().equals(queue())) {
+            token++;
+            if (isDue(now)) dueAt = now;
+        }
         message = moved;
     }
 
