@@ -27,7 +27,7 @@ public final class Parts implements AutoCloseable {
     private final EmbeddedDatabase database;
     private final AtomicInteger schemas = new AtomicInteger();
 
-    private Parts(Path directory) {
+    Parts(Path directory) {
         this.broker = EmbeddedBroker.at(directory.resolve("broker")).port(0).start();
         this.database = EmbeddedDatabase.at(directory.resolve("database"))
                 .programs(SharedPrograms.POSTGRESQL)

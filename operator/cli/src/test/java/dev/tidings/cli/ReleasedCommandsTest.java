@@ -2,6 +2,7 @@ package dev.tidings.cli;
 
 import dev.tidings.fixtures.Surface;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -40,8 +42,15 @@ class ReleasedCommandsTest {
         surface.assertKeepsReleases();
     }
 
+    /** It has its own servers, because one call reads all schemas, and other tests damage theirs. */
     @Test
-    void released_exit_codes_and_json_fields_remain(Parts parts) throws IOException, SQLException {
+    void released_exit_codes_and_json_fields_remain(@TempDir Path directory) throws IOException, SQLException {
+        try (var parts = new Parts(directory)) {
+            assertKeepsOutput(parts);
+        }
+    }
+
+    private static void assertKeepsOutput(Parts parts) throws IOException, SQLException {
         var surface = new Surface("command-output");
         var schema = failedWork(parts);
         failedWork(parts); // a second schema
@@ -74,6 +83,7 @@ class ReleasedCommandsTest {
 
     private static void add(Surface surface, String call, Operator.Outcome outcome) {
         surface.add(call, "exit=" + outcome.exitCode());
+
         if (!outcome.out().startsWith("{")) return;
         surface.addJson(call, JsonMapper.shared().readValue(outcome.out(), Map.class), CODES);
     }

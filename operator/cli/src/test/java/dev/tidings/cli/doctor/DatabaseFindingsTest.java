@@ -7,6 +7,7 @@ import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
+import dev.tidings.postgres.internal.schema.MigrationScripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -83,6 +84,25 @@ class DatabaseFindingsTest {
                         + ": has the tables of migration 4, but this version of Tidings needs "
                         + Migrations.latest());
         assertThat(outcome.remedies()).allMatch(remedy -> remedy.contains("--after 4"));
+    }
+
+    @Test
+    void a_service_of_preview_6_is_healthy_and_its_troubles_are_found(Parts parts) throws SQLException {
+        var schema = "of_preview_6";
+        var script = MigrationScripts.statements(schema, 0);
+        parts.execute("begin; " + script.substring(0, script.indexOf("-- V33__")) + "; commit");
+        parts.execute("""
+            insert into %1$s.outbox_relay values ('old', now() + interval '1 hour');
+            update %1$s.outbox_lane set owner = 'old', expires_at = now() + interval '1 hour'""".formatted(schema));
+
+        var healthy = parts.atDatabase().doctor("--schema", schema);
+        parts.execute("insert into " + schema + ".subscription_pause (queue, why) values ('mails', 'maintenance')");
+        var paused = parts.atDatabase().doctor("--schema", schema);
+        parts.execute("drop schema " + schema + " cascade");
+
+        assertThat(healthy.findings()).isEmpty();
+        assertThat(healthy.notes()).anyMatch(note -> note.startsWith("tables-old") && note.contains("one stop"));
+        assertThat(paused.findings()).singleElement().asString().contains("queue-paused");
     }
 
     @Test

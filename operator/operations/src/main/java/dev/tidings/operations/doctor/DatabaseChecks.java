@@ -43,7 +43,8 @@ final class DatabaseChecks {
 
     private void lookAt(Service service, List<String> there, Examination ofService) {
         var store = service.store();
-        if (!ofService.run(new SchemaTables(store, there)).isEmpty()) return;
+        if (ofService.run(new SchemaTables(store, there)).stream()
+                .anyMatch(each -> each.severity() != Finding.Severity.NOTE)) return;
         ofService.run(new SchemaChecks(new Tables(service, bounds), maxAge).all());
         List<RecordedQueue> recorded = ofService.ask(
                 "queues of " + store.schema(),

@@ -15,6 +15,9 @@ final class SchemaTables implements Check {
     private static final String OUTDATED = "tables-old";
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
+    /** Services upgrade one at a time, so the doctor meets healthy ones with these tables. */
+    private static final int OF_PREVIEW_6 = 32;
+
     private final StoreInspection store;
     private final List<String> there;
 
@@ -53,6 +56,11 @@ final class SchemaTables implements Check {
     private List<Finding> outdated() {
         int version = version();
         if (version >= Migrations.latest()) return List.of();
+        if (version == OF_PREVIEW_6)
+            return List.of(Finding.note(
+                    OUTDATED,
+                    about(),
+                    "has the tables of preview 6. Its upgrade needs one stop: see docs/operations/upgrading.md"));
         return List.of(Finding.error(
                 OUTDATED,
                 about(),
