@@ -525,24 +525,6 @@ begin
                                    or exists (select from saga_event_next(of_saga, of_step, 0)));
 end $$;
 
--- Returns the highest version of a saga that waits for events and is in use, or 0.
-create function saga_wait_version(of_name text)
-    returns integer
-    language plpgsql stable
-    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
-        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
-as $$
-begin
-    return coalesce((
-        select d.version from saga_wait_step d
-         where d.name = of_name and d.types <> '{}'
-           and (d.seen_at > now() - interval '1 minute'
-                or (select true from saga s
-                     where s.name = d.name and s.version = d.version and s.status in ('RUNNING', 'COMPENSATING', 'STUCK')
-                     limit 1))
-         order by d.version desc limit 1), 0);
-end $$;
-
 -- Returns a page of the waits with a key. The comparison of rows keeps the planner from using the primary key.
 create function saga_waiters(of_name text, of_step text, of_key text, after_saga uuid, row_limit integer)
     returns TABLE(saga uuid, version integer, correlation_id text, is_open boolean)

@@ -61,7 +61,7 @@ update announcement set application = application || ' preview-2' where applicat
 
 drop procedure hint_planner();
 drop function
-    needs_attention(int), inbox_forget_rest(bigint), lock_participation(text, text),
+    needs_attention(int), inbox_forget_rest(bigint), lock_participation(text, text), saga_wait_version(text),
     saga_begin(uuid, text, int, text, text, text, jsonb, jsonb, timestamptz, text, text, text, text),
     outbox_claim(text, smallint[], bigint[], bigint[], bigint[], bigint[], smallint[], bigint[], int, bigint),
     outbox_claim_new(text, smallint[], bigint[], bigint[], bigint[], bigint[], smallint[], bigint[], int, bigint),

@@ -9,7 +9,6 @@ import dev.tidings.internal.saga.SagaViews.FailingRow;
 import dev.tidings.internal.saga.SagaViews.TransitionRow;
 import dev.tidings.internal.store.KeptProgress;
 import dev.tidings.internal.store.KeptSaga;
-import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.saga.SagaRequest;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sagas in memory. A log entry contains the whole new state, not only its changed members. Guarded by the database. */
-final class MemorySagas implements SagaStore, Sagas {
+final class MemorySagas extends SagasOneByOne implements Sagas {
 
     private final MemoryDatabase database;
     private final MemoryOutbox outbox;
@@ -255,62 +254,6 @@ final class MemorySagas implements SagaStore, Sagas {
         } finally {
             database.unlock();
         }
-    }
-
-    @Override
-    public List<Locked> lockAllFree(Connection transaction, List<UUID> ids) throws SQLException {
-        var all = new ArrayList<Locked>();
-        for (var id : ids) {
-            var locked = lockIfFree(transaction, id);
-            if (locked != null) all.add(locked);
-        }
-        return all;
-    }
-
-    @Override
-    public Set<String> whichMayWait(Connection transaction, URI source, Collection<String> messageIds)
-            throws SQLException {
-        var waiting = new HashSet<String>();
-        for (var id : messageIds) if (mayWait(transaction, source, id)) waiting.add(id);
-        return waiting;
-    }
-
-    @Override
-    public List<Timers> timers(Connection transaction, Collection<UUID> ids) throws SQLException {
-        var all = new ArrayList<Timers>();
-        for (var id : ids) {
-            var locked = lockIfFree(transaction, id);
-            if (locked == null
-                    || locked.asked() != null
-                    || locked.saga().status().hasEnded()) continue;
-            var saga = locked.saga();
-            var definition = new Definition(saga.name(), saga.version());
-            all.add(new Timers(id, definition, saga.revision(), saga.progress(), saga.due()));
-        }
-        return all;
-    }
-
-    @Override
-    public int changeTimers(Connection transaction, Collection<Timers> timers) throws SQLException {
-        int changed = 0;
-        for (var each : timers) {
-            var locked = lockIfFree(transaction, each.id());
-            if (locked == null || locked.asked() != null || locked.saga().revision() != each.revision()) continue;
-            var saga = locked.saga();
-            var after = new KeptSaga(
-                    saga.id(),
-                    saga.name(),
-                    saga.version(),
-                    saga.key(),
-                    saga.status(),
-                    saga.state(),
-                    each.progress(),
-                    each.due(),
-                    saga.correlationId(),
-                    saga.revision());
-            if (change(transaction, after, null)) changed++;
-        }
-        return changed;
     }
 
     @Override

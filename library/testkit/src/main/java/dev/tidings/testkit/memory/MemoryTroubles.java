@@ -4,8 +4,10 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.naturalOrder;
 import static java.util.Comparator.nullsFirst;
 import static java.util.Comparator.reverseOrder;
+import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Trouble;
+import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.store.TroubleRecords;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.store.Backlog;
@@ -39,7 +41,10 @@ record MemoryTroubles(MemoryDatabase database, MemoryParts parts) implements Tro
         database.change(() -> {
             var now = database.now();
             all.addAll(parts.records.troubles());
-            all.addAll(parts.kept.troubles(now));
+            parts.kept
+                    .rows(UnhandledFilter.ALL)
+                    .flatMap(row -> ofStored(row, now))
+                    .forEach(all::add);
             all.addAll(parts.sagas.troubles(now));
             all.addAll(parts.projections.troubles(now));
             all.addAll(oldBacklogs());
@@ -52,6 +57,37 @@ record MemoryTroubles(MemoryDatabase database, MemoryParts parts) implements Tro
                     .forEach(all::add);
         });
         return summed(all);
+    }
+
+    private Stream<Trouble> ofStored(MemoryUnhandledRow row, Instant now) {
+        return switch (row.state) {
+            case DEAD ->
+                Stream.of(TroubleKind.DEAD_LETTERS.at(
+                        row.queue(), 1, requireNonNull(row.failure).reason()));
+            case RETRY -> parts.kept.isFirst(row) ? ofRetry(row, now) : Stream.empty();
+            case BEHIND -> ofFollower(row, now);
+            case DISCARDED -> Stream.empty();
+        };
+    }
+
+    private static Stream<Trouble> ofRetry(MemoryUnhandledRow row, Instant now) {
+        var reason = row.isSuspect() ? "an attempt never ended" : "";
+        return ifLate(TroubleKind.RETRIES_STUCK, row.queue(), requireNonNull(row.dueAt), now)
+                .map(late -> new Trouble(late.code(), late.name(), 1, late.age(), reason));
+    }
+
+    private Stream<Trouble> ofFollower(MemoryUnhandledRow row, Instant now) {
+        var first = parts.kept
+                .chain(row.queue(), requireNonNull(row.message.subject()))
+                .findFirst()
+                .orElse(row);
+        var age = Duration.between(row.publishedAt(), now);
+        return switch (first.state) {
+            case DEAD -> Stream.of(TroubleKind.SUBJECTS_BLOCKED.at(row.queue(), 1, ""));
+            case BEHIND, DISCARDED -> Stream.of(TroubleKind.RETRIES_STUCK.at(row.queue(), 1, ""));
+            case RETRY ->
+                age.toMinutes() >= 10 ? Stream.of(TroubleKind.SUBJECTS_LATE.late(row.queue(), 1, age)) : Stream.empty();
+        };
     }
 
     private List<Trouble> oldBacklogs() {

@@ -3,7 +3,6 @@ package dev.tidings.testkit.memory;
 import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.Trouble;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.inbox.MessageIdentity;
 import dev.tidings.internal.store.Claimed;
@@ -12,7 +11,6 @@ import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.store.Returns;
 import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.internal.store.UnhandledMessages;
-import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.store.Failure;
 import dev.tidings.testkit.memory.MemoryUnhandledRow.State;
 import java.sql.Connection;
@@ -226,7 +224,7 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
                 || chain(row.queue(), requireNonNull(row.message.subject())).allMatch(other -> other.id >= row.id);
     }
 
-    private Stream<MemoryUnhandledRow> chain(String queue, String subject) {
+    Stream<MemoryUnhandledRow> chain(String queue, String subject) {
         return rows.values().stream()
                 .filter(row -> row.blocks() && row.queue().equals(queue) && subject.equals(row.message.subject()));
     }
@@ -340,34 +338,6 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
         copy.handedOver(copy.message, database.now());
         if (key != null) ids.put(MessageIdentity.of(key), copy.id);
         rows.put(copy.id, copy);
-    }
-
-    /** The caller holds the lock of the database. */
-    List<Trouble> troubles(Instant now) {
-        var all = new ArrayList<Trouble>();
-        for (var row : rows.values()) {
-            if (row.state == State.DEAD)
-                all.add(TroubleKind.DEAD_LETTERS.at(
-                        row.queue(), 1, requireNonNull(row.failure).reason()));
-            else if (row.state == State.BEHIND) troubleBehind(row, now).ifPresent(all::add);
-            else if (row.state == State.RETRY && isFirst(row))
-                MemoryTroubles.ifLate(TroubleKind.RETRIES_STUCK, row.queue(), requireNonNull(row.dueAt), now)
-                        .map(late -> row.isSuspect()
-                                ? new Trouble(late.code(), late.name(), 1, late.age(), "an attempt never ended")
-                                : late)
-                        .forEach(all::add);
-        }
-        return all;
-    }
-
-    private Optional<Trouble> troubleBehind(MemoryUnhandledRow row, Instant now) {
-        var first = chain(row.queue(), requireNonNull(row.message.subject()))
-                .findFirst()
-                .orElse(row);
-        var age = Duration.between(row.publishedAt(), now);
-        if (first.state == State.DEAD) return Optional.of(TroubleKind.SUBJECTS_BLOCKED.at(row.queue(), 1, ""));
-        if (first.state == State.BEHIND) return Optional.of(TroubleKind.RETRIES_STUCK.at(row.queue(), 1, ""));
-        return Optional.of(TroubleKind.SUBJECTS_LATE.late(row.queue(), 1, age)).filter(late -> age.toMinutes() >= 10);
     }
 
     /** Makes the next waiting message of a subject due, if it is the first one now. */
