@@ -41,7 +41,7 @@ class TestVerbTest {
         for (var server : List.of(
                 RABBITMQ, POSTGRESQL, PGBOUNCER, PROMETHEUS, "bin/alertmanager", NGINX, CHROMIUM, "bin/chromedriver"))
             checkout.write(server, "");
-        checkout.write(NODE, "");
+        checkout.write(NODE, "#!/bin/sh\necho v26.0.0");
         checkout.write("bin/npm", "");
         checkout.write(GRADLE, "#!/bin/sh\necho 'Gradle 9.3.1'");
     }
