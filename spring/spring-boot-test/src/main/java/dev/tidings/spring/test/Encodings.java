@@ -6,6 +6,7 @@ import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageFormat.Encoded;
 import dev.tidings.spi.MessageTypes;
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 
 /**
  * The messages that the application's format has written. A test gets these objects, so it needs neither the list of
@@ -49,6 +51,12 @@ final class Encodings {
                 eventClasses = (MessageTypes) requireNonNull(call.getArguments()[0]);
             return result instanceof MessageFormat derived ? of(derived) : result;
         });
+    }
+
+    /** Returns contracts that get the application's own format, because they read its JSON settings. */
+    static MessageContracts unobserved(MessageContracts contracts) {
+        return (type, format) -> contracts.describe(
+                type, AopProxyUtils.getSingletonTarget(format) instanceof MessageFormat own ? own : format);
     }
 
     /** Returns the application's own object while it is unchanged, because its class may have no {@code equals}. */

@@ -6,6 +6,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Tidings;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Store;
@@ -141,6 +142,7 @@ final class TestBeans implements BeanDefinitionRegistryPostProcessor {
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
             if (bean instanceof MessageFormat format) return encodings.of(format);
+            if (bean instanceof MessageContracts contracts) return Encodings.unobserved(contracts);
             return bean instanceof Transactions transactions ? work.of(transactions) : bean;
         }
     }

@@ -8,10 +8,12 @@ import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.contracts.RecordContracts;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.resilience4j.BreakerSettings;
 import dev.tidings.resilience4j.Resilience4jBreaker;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spring.TidingsDataSource;
 import dev.tidings.testkit.Patience;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +68,19 @@ class ContextTest {
         withoutDatabase
                 .withPropertyValues("tidings.broker.type=kafka")
                 .run(context -> assertThat(context).hasSingleBean(TestMessages.class));
+    }
+
+    @Test
+    void contracts_are_described_with_the_format_of_the_application() {
+        var described = new AtomicReference<String>();
+        MessageContracts contracts =
+                (type, format) -> described.updateAndGet(_ -> new RecordContracts().describe(type, format));
+
+        withDatabase
+                .withBean(MessageContracts.class, () -> contracts)
+                .withBean(Subscription.class, () -> Subscription.of("bell").on(Rung.class, (_, _) -> {}))
+                .run(_ -> Awaitility.await()
+                        .untilAsserted(() -> assertThat(described.get()).contains("times")));
     }
 
     public static class Chime {
