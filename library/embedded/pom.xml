@@ -55,6 +55,25 @@
       <version>${qpid-broker.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <!-- In place of the broker's older ones, whose provider lacks classes that Kafka's test kit needs. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcutil-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- For the broker's configuration, which each start reads again. -->
     <dependency>
       <groupId>org.apache.qpid</groupId>
