@@ -55,6 +55,10 @@
           <groupId>org.apache.qpid</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <!-- Direct, so that this version wins over that of other modules: Spring Boot 3.5 does not manage Jackson 3. -->

@@ -86,7 +86,7 @@ class TutorialTest {
     void the_starter_for_postgresql_brings_no_client_even_with_the_database_for_development() throws Exception {
         build(pom -> pom);
 
-        assertNoJar(RABBITMQ + "|" + KAFKA + "|qpid|derby");
+        assertNoJar(RABBITMQ + "|" + KAFKA + "|qpid|derby|bcprov");
     }
 
     @Test
