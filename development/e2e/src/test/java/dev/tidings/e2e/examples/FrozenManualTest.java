@@ -54,8 +54,10 @@ class FrozenManualTest {
                 "-Dspring-boot.version=" + SpringBootVersion.getVersion(),
                 "dependency:build-classpath@compile",
                 "dependency:build-classpath@runtime");
-        try (var files = Stream.concat(Files.walk(SNIPPETS), Files.walk(EXAMPLES))) {
-            var sources = files.filter(file -> file.toString().endsWith(".java") && !file.startsWith(NEEDS_MAVEN));
+        try (var snippets = Files.walk(SNIPPETS);
+                var examples = Files.walk(EXAMPLES)) {
+            var sources = Stream.concat(snippets, examples)
+                    .filter(file -> file.toString().endsWith(".java") && !file.startsWith(NEEDS_MAVEN));
             Tools.compile(sources.toList(), classPath("compile"), CLASSES);
         }
     }
