@@ -44,9 +44,9 @@ final class UserProjects {
             sources.add(SOURCES.resolve(name + ".java"));
         Tools.compile(sources, classPath, classes);
         Files.copy(SOURCES.resolve("application.properties"), classes.resolve("application.properties"));
-        Files.copy(
-                SOURCES.resolve("V1__orders.sql"),
-                Files.createDirectories(classes.resolve("db/migration")).resolve("V1__orders.sql"));
+        var migrations = Files.createDirectories(classes.resolve("db/migration"));
+        for (var name : List.of("V1__orders.sql", "V2__seats.sql"))
+            Files.copy(SOURCES.resolve(name), migrations.resolve(name));
         return classPath;
     }
 

@@ -1,0 +1,1 @@
+create table seat (number int unique deferrable initially deferred);
