@@ -61,11 +61,10 @@ class LateCopyTest {
             var other = isSentByRelay ? bank.start() : relaying;
 
             line.freeze(Direction.TO_SERVER);
-            stalling.inTransaction(tx -> {
-                for (var account : ACCOUNTS)
-                    if (isSentByRelay) tx.schedule(Duration.ZERO, new Paid(account, 1));
-                    else tx.publish(new Paid(account, 1));
-            });
+            if (isSentByRelay)
+                stalling.inTransaction(
+                        tx -> ACCOUNTS.forEach(each -> tx.schedule(Duration.ZERO, new Paid(each, 1))));
+            else publishUntilReserved(stalling, ACCOUNTS);
             await().until(() -> unconfirmed.get() > 0);
             for (var account : ACCOUNTS) other.inTransaction(tx -> tx.publish(new Paid(account, 2)));
             await().until(() -> last.containsValue(2)
@@ -104,13 +103,22 @@ class LateCopyTest {
             var stalling = startThrough(line);
             await().until(() -> bank.count("outbox_lane where expires_at > now()") == 64);
             line.freeze(Direction.TO_SERVER);
-            stalling.inTransaction(tx -> tx.publish(new Paid("ada", 1)));
+            publishUntilReserved(stalling, List.of("ada"));
 
             stalling.close();
 
             assertThat(bank.count("outbox where reserved_until > created_at + interval '30 seconds'"))
                     .isOne();
         }
+    }
+
+    /** An instance leaves its messages to the relay of another until it has renewed its own lease for the first time. */
+    private void publishUntilReserved(Tidings instance, List<String> accounts) {
+        await().until(() -> {
+            if (bank.count("outbox") > 0) return false;
+            instance.inTransaction(tx -> accounts.forEach(each -> tx.publish(new Paid(each, 1))));
+            return bank.count("outbox where reserved_until is not null") > 0;
+        });
     }
 
     private void note(byte[] body) {
