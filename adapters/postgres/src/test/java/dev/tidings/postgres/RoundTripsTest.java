@@ -2,7 +2,6 @@ package dev.tidings.postgres;
 
 import static dev.tidings.fixtures.RoundTrips.fewest;
 import static dev.tidings.fixtures.RoundTrips.fewestHere;
-import static dev.tidings.fixtures.RoundTrips.fewestOfWorkers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -123,7 +122,7 @@ class RoundTripsTest {
             tx.publish(new Placed("order", 1, false));
         });
 
-        assertThat(fewestOfWorkers(QUEUE, () -> handle(tidings, 1))).isEqualTo(3);
+        assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1))).isEqualTo(3);
     }
 
     /** On a slow machine, some copies are too old. */
@@ -132,7 +131,7 @@ class RoundTripsTest {
         var tidings = subscribed(UnaryOperator.identity(), (message, tx) -> work(tx));
 
         await().untilAsserted(() -> assertThat(RoundTrips.of(() -> handle(tidings, 1, PublishOptions::none)))
-                .filteredOn(thread -> RoundTrips.isWorker(thread, QUEUE))
+                .filteredOn(thread -> thread.startsWith(QUEUE + "-"))
                 .hasSize(2));
     }
 
@@ -142,7 +141,7 @@ class RoundTripsTest {
         world.execute("insert into {schema}.service_link select queue, 'former', type from {schema}.service_binding");
         var tidings = subscribed(UnaryOperator.identity(), (message, tx) -> work(tx));
 
-        assertThat(fewestOfWorkers(QUEUE, () -> handle(tidings, 1))).isEqualTo(3);
+        assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1))).isEqualTo(3);
         await().untilAsserted(
                         () -> assertThat(world.count("select count(*) from {schema}.inbox where consumer = 'former'"))
                                 .isEqualTo(2L * number)); // an id without a time has two rows
@@ -179,7 +178,7 @@ class RoundTripsTest {
     void a_batch_adds_a_lookup_and_a_commit_to_the_statements_of_its_handlers() throws Exception {
         var tidings = subscribed(subscription -> subscription.concurrency(1).batched(MANY), (message, tx) -> work(tx));
 
-        assertThat(fewestOfWorkers(QUEUE, () -> handle(tidings, 1 + MANY))).isEqualTo(3 + MANY + 2);
+        assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1 + MANY))).isEqualTo(3 + MANY + 2);
     }
 
     @Test
@@ -243,7 +242,7 @@ class RoundTripsTest {
     }
 
     private Moved next() {
-        return new Moved("chair" + number, number++);
+        return new Moved("chair", number++);
     }
 
     private void work(Transaction tx) throws SQLException {

@@ -3,6 +3,7 @@ package dev.tidings.rabbitmq;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import dev.tidings.internal.text.KeyPattern;
+import dev.tidings.internal.text.QueueAdvice;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.util.List;
@@ -114,6 +115,7 @@ record ExistingParts(Set<String> queues, Set<String> exchanges) {
         @Override
         public void declare(Channel channel) throws IOException {
             verify(channel);
+            if (ordered) DeclarationProbe.requireSingleActiveConsumer(channel.getConnection(), name);
         }
 
         @Override
@@ -123,7 +125,7 @@ record ExistingParts(Set<String> queues, Set<String> exchanges) {
 
         @Override
         public boolean isOnlyVerified() {
-            return true;
+            return !ordered;
         }
 
         @Override
@@ -133,17 +135,24 @@ record ExistingParts(Set<String> queues, Set<String> exchanges) {
 
         @Override
         public String rights() {
-            return "read permission on the queue";
+            return "configure permission on the queue, to check that it keeps the order";
         }
 
         @Override
         public String remedy(int code, TopologyMode mode) {
-            return code == AMQP.NOT_FOUND ? missing("existing-queues") : TopologyPart.super.remedy(code, mode);
+            return switch (code) {
+                case AMQP.NOT_FOUND -> missing("existing-queues");
+                case AMQP.PRECONDITION_FAILED ->
+                    "An ordered subscription needs a queue with x-single-active-consumer, or its instances would"
+                            + " overtake each other. Give the subscription a new queue, which Tidings declares, or"
+                            + " remove its order. " + QueueAdvice.toContinue(name);
+                default -> TopologyPart.super.remedy(code, mode);
+            };
         }
 
         @Override
         public String declaration() {
-            return "a queue of any type";
+            return ordered ? "a queue with x-single-active-consumer" : "a queue of any type";
         }
     }
 

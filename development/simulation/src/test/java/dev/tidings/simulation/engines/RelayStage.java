@@ -159,7 +159,6 @@ final class RelayStage {
             this.instance = stage.start(
                     name,
                     started -> Subscription.of(Stage.QUEUE)
-                            .concurrency(1)
                             .on(BellPressed.class, (message, tx) -> received.add(message.data())),
                     builder -> builder.broker(this)
                             .relay(relay)
@@ -187,7 +186,6 @@ final class RelayStage {
                     admin.tags(),
                     admin.readers(),
                     admin.prefetches(),
-                    admin.turns(),
                     local,
                     admin.types(),
                     admin.host(),

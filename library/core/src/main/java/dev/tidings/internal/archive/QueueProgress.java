@@ -1,7 +1,6 @@
 package dev.tidings.internal.archive;
 
 import dev.tidings.BrokerStatus;
-import dev.tidings.Ordering;
 import dev.tidings.Subscription;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.store.ArchiveRecords;
@@ -44,7 +43,7 @@ public record QueueProgress(
                 .map(each -> new ArchiveRecords.Queue(
                         each.queue(),
                         evidenceOf(each),
-                        each.isOrdered() ? each.ordering() : Ordering.NONE,
+                        each.ordering(),
                         each.takesLists(),
                         progress.getOrDefault(each.queue(), Progress.UNKNOWN)))
                 .toList();

@@ -1,7 +1,6 @@
 package dev.tidings.internal.broker;
 
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -17,7 +16,7 @@ public final class PrefetchWindow {
 
     private final int narrow;
     private final int wide;
-    private final BooleanSupplier keepsOrder;
+    private final boolean keepsOrder;
     private final LongSupplier nanoTime;
     private int ended;
     private long countsSince;
@@ -26,10 +25,10 @@ public final class PrefetchWindow {
 
     /** @param narrow as many as the consumer handles at a time */
     public PrefetchWindow(int narrow, int wide, LongSupplier nanoTime) {
-        this(narrow, wide, () -> false, nanoTime);
+        this(narrow, wide, false, nanoTime);
     }
 
-    PrefetchWindow(int narrow, int wide, BooleanSupplier keepsOrder, LongSupplier nanoTime) {
+    PrefetchWindow(int narrow, int wide, boolean keepsOrder, LongSupplier nanoTime) {
         this.keepsOrder = keepsOrder;
         this.narrow = narrow;
         this.wide = wide;
@@ -68,9 +67,9 @@ public final class PrefetchWindow {
         return hasBeenQuick && nanoTime.getAsLong() - quickAt < nanos;
     }
 
-    /** Returns whether the consumer relies on the order of the queue: it has a single handler, or the turn. */
+    /** Returns whether the consumer has a single handler, which relies on the order of the queue. */
     public boolean keepsOrder() {
-        return keepsOrder.getAsBoolean();
+        return keepsOrder;
     }
 
     public int narrow() {

@@ -48,8 +48,8 @@ public final class Inlet implements Source {
     }
 
     @Override
-    public Broker.Consumption consume(int prefetch, boolean isInOrder, Consumer<Delivery> receiver) {
-        var next = new Tap(prefetch, isInOrder, receiver);
+    public Broker.Consumption consume(int prefetch, Consumer<Delivery> receiver) {
+        var next = new Tap(prefetch, receiver);
         locked(() -> {
             if (!isHeld) next.connect();
             tap = next;
@@ -69,26 +69,18 @@ public final class Inlet implements Source {
     /** One consumption, as the consumer sees it. */
     public final class Tap implements Broker.Consumption {
         private final int prefetch;
-        private final boolean isInOrder;
         private final Consumer<Delivery> receiver;
         private Broker.@Nullable Consumption ofQueue; // guarded by lock
         private volatile boolean isClosed;
         private volatile boolean isGivenBack;
 
-        private Tap(int prefetch, boolean isInOrder, Consumer<Delivery> receiver) {
-            this.isInOrder = isInOrder;
+        private Tap(int prefetch, Consumer<Delivery> receiver) {
             this.prefetch = prefetch;
             this.receiver = receiver;
         }
 
         private void connect() {
-            var admin = broker.admin();
-            if (!isInOrder)
-                admin.prefetches()
-                        .announce(
-                                subscription.queue(),
-                                () -> subscription.concurrency() == 1
-                                        || admin.turns().isTaken(subscription.queue()));
+            if (!isOrdered()) broker.admin().prefetches().announce(subscription.queue(), subscription.concurrency());
             ofQueue = broker.consume(subscription.queue(), prefetch, receiver);
         }
 
@@ -97,7 +89,7 @@ public final class Inlet implements Source {
         }
 
         public boolean isOrdered() {
-            return isInOrder;
+            return subscription.isOrdered();
         }
 
         public boolean isClosed() {

@@ -13,7 +13,6 @@ import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.run.RunMark;
-import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
@@ -193,14 +192,10 @@ public final class MessageFactory {
         published.note(type);
         var requester = type.kind() == MessageType.Kind.REPLY ? ReplyAddress.on(message) : null;
         if (requester != null) return requester.pending(reply(message, routed, writing, requester));
-        var subject = message.subject();
-        var pending = new PendingMessage(
+        return new PendingMessage(
                 outgoing(message, routed, writing, routingKey(routed), type.isBinary()),
-                subject,
-                type.mustRoute(),
-                subject != null && type.isOrdered() ? new PendingMessage.Linking(routed.hasNewId(), false) : null);
-        boolean optsOut = subject != null && type.kind() == MessageType.Kind.EVENT && !type.isOrdered();
-        return optsOut ? pending.linked(EventLink.unordered(message.id())) : pending;
+                message.subject(),
+                type.mustRoute());
     }
 
     private OutgoingMessage reply(Message<?> message, Routed<?> routed, MessageFormat writing, ReplyAddress requester) {

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  *     process
  * @param handled whether another copy took effect before the claim
  * @param awaitingVersion how long the message has waited for another version of the application; null if it does not
- * @param isOverdue whether it has stopped waiting for a predecessor that has not come
  */
 public record Claimed(
         long id,
@@ -24,27 +23,10 @@ public record Claimed(
         int attempts,
         int deaths,
         boolean handled,
-        @Nullable Duration awaitingVersion,
-        boolean isOverdue) {
+        @Nullable Duration awaitingVersion) {
 
     public Claimed {
         requireNonNull(message, "message");
-    }
-
-    public Claimed(
-            long id,
-            long token,
-            UnhandledMessage message,
-            int attempts,
-            int deaths,
-            boolean handled,
-            @Nullable Duration awaitingVersion) {
-        this(id, token, message, attempts, deaths, handled, awaitingVersion, false);
-    }
-
-    /** Returns whether this is the first attempt at a linked event that has only waited for its predecessor. */
-    public boolean isFollower() {
-        return attempts == 1 && message.place().stamp() > 0;
     }
 
     /** Returns whether the message may have ended a process. */

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param timeout null for none
  * @param batch 0 for the default
  * @param retry null for the default
- * @param ordering null for the default
  * @param isOwn whether an engine of Tidings has declared the queue
  */
 record ConsumerSettings(
@@ -26,14 +25,25 @@ record ConsumerSettings(
         boolean once,
         int batch,
         @Nullable RetryPolicy retry,
-        @Nullable Ordering ordering,
+        Ordering ordering,
         @Nullable CircuitBreaker breaker,
         BareRules bare,
         boolean isOwn,
         boolean onPlatformThreads) {
 
     static final ConsumerSettings DEFAULT = new ConsumerSettings(
-            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 0, null, null, null, BareRules.NONE, false, false);
+            Subscription.DEFAULT_CONCURRENCY,
+            0,
+            null,
+            null,
+            true,
+            0,
+            null,
+            Ordering.NONE,
+            null,
+            BareRules.NONE,
+            false,
+            false);
 
     ConsumerSettings concurrency(int concurrency) {
         return new ConsumerSettings(
@@ -234,20 +244,11 @@ record ConsumerSettings(
                 once || other.once(),
                 Math.min(batch, other.batch()),
                 retry == null ? other.retry() : retry,
-                stricter(ordering, other.ordering()),
+                ordering.compareTo(other.ordering()) > 0 ? ordering : other.ordering(),
                 breaker == null ? other.breaker() : breaker,
                 bare.and(other.bare(), queue),
                 false,
                 onPlatformThreads || other.onPlatformThreads());
-    }
-
-    boolean asksForOrder() {
-        return ordering != null && ordering != Ordering.NONE;
-    }
-
-    private static @Nullable Ordering stricter(@Nullable Ordering one, @Nullable Ordering other) {
-        if (one == null || other == null) return one == null ? other : one;
-        return one.compareTo(other) > 0 ? one : other;
     }
 
     private static int lowerRate(int one, int other) {

@@ -36,11 +36,11 @@ public record Postponement(StoredCopies copies, Deduplication deduplication) {
      */
     public @Nullable Failure move(InboundMessage inbound, int attempts) throws Exception {
         var message = inbound.content().requireEnvelope();
-        var known = deduplication.lookUp(inbound, message);
+        var known = deduplication.lookUp(message);
         return switch (known) {
             case SEEN -> null;
             case FORGOTTEN -> new Admission.TooOld(message.time()).asFailure(attempts + 1); // nothing checks it later
-            case WAITING, BLOCKED, EARLY, UNSEEN -> {
+            case WAITING, BLOCKED, UNSEEN -> {
                 var note = new Failure(attempts, REASON, DETAIL, null, null, Duration.ZERO);
                 yield copies.postpone(inbound, known, note) ? null : move(inbound, attempts);
             }

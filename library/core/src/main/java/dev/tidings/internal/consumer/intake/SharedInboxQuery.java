@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -42,8 +43,8 @@ public final class SharedInboxQuery {
             this.followers = followers;
         }
 
-        Inbox.Sought message() {
-            return message;
+        InboxKey key() {
+            return message.key();
         }
     }
 

@@ -15,17 +15,20 @@ import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.store.Failure;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The copies of one queue's messages in the table {@code unhandled}. Thread-safe. */
-public record UnhandledCopies(
-        QueueOrder order, Unhandled unhandled, ReturnReader returns, Followers followers, UnitOfWork unitOfWork)
+public record UnhandledCopies(Ordering ordering, Unhandled unhandled, ReturnReader returns, UnitOfWork unitOfWork)
         implements StoredCopies {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+
+    /** Returns whether a stored message holds up the later ones of its subject. */
+    boolean areBlocking() {
+        return ordering == Ordering.BLOCK;
+    }
 
     @Override
     public void start(ReturnReader.Receiver receiver) {
@@ -41,7 +44,7 @@ public record UnhandledCopies(
     @Override
     public Admission begin(InboundMessage inbound, Message<?> message) throws InterruptedException {
         if (!inbound.redelivered()) return Admission.HANDLE;
-        var claim = fromStore(() -> unhandled.messages().begin(order.stored(inbound), ReturnReader.LEASE));
+        var claim = fromStore(() -> unhandled.messages().begin(inbound.unhandled(areBlocking()), ReturnReader.LEASE));
         if (claim == null) return takeOverOrSkip(inbound, message);
         log.info("message redelivered, {}; the store counts its attempts from now on", message);
         return new Admission.Stored(() -> returns.adopt(claim));
@@ -49,7 +52,7 @@ public record UnhandledCopies(
 
     /** Later messages do not wait for a stored copy that blocks nothing. So its first attempt moves with the delivery. */
     Admission takeOverOrSkip(InboundMessage inbound, Message<?> message) throws InterruptedException {
-        if (order.ordering() == Ordering.SKIP && inbound.redelivered()) {
+        if (ordering == Ordering.SKIP && inbound.redelivered()) {
             var claim = fromStore(() -> unhandled.messages().takeOver(inbound.unhandled(false), ReturnReader.LEASE));
             if (claim != null) return new Admission.Stored(() -> returns.adopt(claim));
         }
@@ -59,16 +62,12 @@ public record UnhandledCopies(
 
     /** Returns whether the delivery corrects a stored message, which has now given up its id. */
     boolean freeIdFor(InboundMessage inbound) throws InterruptedException {
-        return fromStore(() -> unhandled.messages().freeIdFor(order.stored(inbound)));
+        return fromStore(() -> unhandled.messages().freeIdFor(inbound.unhandled(areBlocking())));
     }
 
     /** Stores a delivery behind an earlier message of its subject. Returns false if there is none any more. */
-    boolean waitBehind(InboundMessage inbound, DeduplicationResult known) throws InterruptedException {
-        if (order.linkOf(inbound) != null) {
-            followers.store(List.of(inbound), List.of(known));
-            return true;
-        }
-        return fromStore(() -> unhandled.messages().waitBehind(order.stored(inbound)));
+    boolean waitBehind(InboundMessage inbound) throws InterruptedException {
+        return fromStore(() -> unhandled.messages().waitBehind(inbound.unhandled(areBlocking())));
     }
 
     /** Above READ COMMITTED, the transaction may not see the messages that wait behind this one. */
@@ -91,16 +90,16 @@ public record UnhandledCopies(
 
     @Override
     public boolean canPostpone() {
-        return order.ordering() != Ordering.SKIP;
+        return ordering != Ordering.SKIP;
     }
 
     @Override
     public boolean postpone(InboundMessage inbound, DeduplicationResult known, Failure note)
             throws InterruptedException {
         if (known == DeduplicationResult.WAITING) return !freeIdFor(inbound);
-        if (known != DeduplicationResult.UNSEEN && waitBehind(inbound, known)) return true;
+        if (known == DeduplicationResult.BLOCKED && waitBehind(inbound)) return true;
         return fromStore(() -> {
-            unhandled.messages().store(order.stored(inbound), note);
+            unhandled.messages().store(inbound.unhandled(areBlocking()), note);
             return true;
         });
     }

@@ -10,7 +10,6 @@ import static org.springframework.transaction.support.TransactionSynchronization
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Backoff;
 import dev.tidings.MessageHandler;
-import dev.tidings.Ordering;
 import dev.tidings.Publisher;
 import dev.tidings.StoreException;
 import dev.tidings.Subscription;
@@ -330,10 +329,7 @@ class JoinedCommitTest {
             tx.publish(new LogWritten("Argo"));
             atEnd.on(message, tx);
         });
-        return application()
-                .withBean(
-                        Subscription.class,
-                        () -> subscription.retry(Backoff.none()).ordered(Ordering.NONE));
+        return application().withBean(Subscription.class, () -> subscription.retry(Backoff.none()));
     }
 
     private ApplicationContextRunner application() {

@@ -1,15 +1,15 @@
-package dev.tidings.testkit.internal.memory;
+package dev.tidings.testkit.memory;
 
 /** A topic pattern of AMQP 0-9-1: {@code *} matches one word, {@code #} matches zero or more words. */
-public final class TopicPattern {
+final class TopicPattern {
 
     private final String[] pattern;
 
-    public TopicPattern(String pattern) {
+    TopicPattern(String pattern) {
         this.pattern = words(pattern);
     }
 
-    public boolean matches(String routingKey) {
+    boolean matches(String routingKey) {
         return matches(0, words(routingKey), 0);
     }
 
