@@ -62,8 +62,7 @@ class LateCopyTest {
 
             line.freeze(Direction.TO_SERVER);
             if (isSentByRelay)
-                stalling.inTransaction(
-                        tx -> ACCOUNTS.forEach(each -> tx.schedule(Duration.ZERO, new Paid(each, 1))));
+                stalling.inTransaction(tx -> ACCOUNTS.forEach(each -> tx.schedule(Duration.ZERO, new Paid(each, 1))));
             else publishUntilReserved(stalling, ACCOUNTS);
             await().until(() -> unconfirmed.get() > 0);
             for (var account : ACCOUNTS) other.inTransaction(tx -> tx.publish(new Paid(account, 2)));
