@@ -258,7 +258,7 @@ begin
     for dead in
         select u.id, u.queue, u.subject
           from archive_queue a join unhandled u on u.queue = a.queue and u.blocks and u.state = 'DEAD'
-         where a.ordering <> 'BLOCK'
+         where a.ordering <> 'BLOCK' and u.publisher = ''
            and exists (select from unhandled n
                         where n.queue = u.queue and n.subject = u.subject and n.state = 'BEHIND' and n.reason = 'repaired')
          limit 500

@@ -194,7 +194,7 @@ begin
                   select u.id from unhandled u
                    where u.queue = inbox_lookup.consumer and u.subject between inbox_lookup.subject and inbox_lookup.subject
                      and u.blocks and u.state <> 'DISCARDED'
-                   order by u.subject desc, u.id desc limit 1) is not null then
+                   order by u.subject desc, u.stamp desc, u.id desc limit 1) is not null then
         return 'BLOCKED';
     else
         return 'UNSEEN';
@@ -239,7 +239,7 @@ begin
                          select u.id from unhandled u
                           where u.queue = k.consumer and u.subject between k.subject and k.subject
                             and u.blocks and u.state <> 'DISCARDED'
-                          order by u.subject desc, u.id desc limit 1) is not null then 'BLOCKED'
+                          order by u.subject desc, u.stamp desc, u.id desc limit 1) is not null then 'BLOCKED'
                 else 'UNSEEN' end
       from unnest(consumers, sources, ids, times, subjects, seen)
            with ordinality k(consumer, source, id, time, subject, is_seen, ord)

@@ -319,30 +319,26 @@ as $$
          cross join lateral (select name, version from saga
                               where due_at is not null and (name, version) > (t.name, t.version)
                               order by name, version limit 1) n),
-    -- Each subject with waiting messages, and the state of its first message. A waiting message is in the index of
-    -- chains itself, so the search ends within its subject.
+    -- Each subject and publisher with waiting messages, and the state of the first message that holds them up.
     chains as (
         select w.queue, w.rows, w.since,
-               (select f.state from unhandled f
-                 where f.blocks and f.state <> 'DISCARDED' and (f.queue, f.subject) >= (w.queue, w.subject)
-                 order by f.queue, f.subject, f.id limit 1) as first
-          from (select b.queue, u.subject, count(*) as rows, min(u.since) as since
+               f.state as first, f.is_stranded
+          from (select b.queue, u.subject, u.publisher, count(*) as rows, min(u.since) as since
                   from blocked b
-                 cross join lateral (select subject, least(nullif(time, 'epoch'), came_at) as since from unhandled
-                                      where state = 'BEHIND' and queue = b.queue order by subject, id limit bound) u
-                 group by b.queue, u.subject) w),
+                 cross join lateral (select subject, publisher, least(nullif(time, 'epoch'), came_at) as since from unhandled
+                                      where state = 'BEHIND' and queue = b.queue order by subject, publisher limit bound) u
+                 group by b.queue, u.subject, u.publisher) w
+         cross join lateral unhandled_first(w.queue, w.subject, w.publisher) f),
     -- A retry is stuck if it is overdue and no earlier message of its subject holds it back.
     stuck (queue, is_suspect, since) as (
         select r.queue, s.is_suspect, u.due_at
           from retrying r cross join (values (false), (true)) s (is_suspect)
-         cross join lateral (select id, subject, blocks, due_at from unhandled
+         cross join lateral (select id, subject, publisher, stamp, blocks, due_at from unhandled
                               where state = 'RETRY' and queue = r.queue and (attempts > ended) = s.is_suspect
                                 and due_at < now() - interval '1 minute' order by due_at limit bound) u
-         where not u.blocks or u.id = (select f.id from unhandled f
-                                        where f.blocks and f.state <> 'DISCARDED' and (f.queue, f.subject) >= (r.queue, u.subject)
-                                        order by f.queue, f.subject, f.id limit 1)
+         where not u.blocks or unhandled_before(r.queue, u.subject, u.publisher, u.stamp, u.id) is null
         union all
-        select queue, false, null from chains where first = 'BEHIND'),
+        select queue, false, null from chains where is_stranded),
     found (code, name, rows, since, why, subjects) as (
         select 'outbox-old', '', (select count(*) from (select from outbox where given_up_at is null limit bound) o),
                min(r.created_at), '', null::bigint

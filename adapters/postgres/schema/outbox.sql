@@ -30,6 +30,9 @@ create table outbox (
     ticket         bigint,
     reserved_until timestamptz,
     headers        json,
+    unlinked_in    xid8,
+    has_new_id     boolean,
+    TRIGGER DEFERRABLE INITIALLY DEFERRED,
     PRIMARY KEY (lane, id)
 ) with (
     autovacuum_vacuum_scale_factor = 0,
@@ -58,6 +61,11 @@ CREATE INDEX outbox_held ON outbox ((lane + 0), subject, id) WHERE held_until IS
 -- outbox_due and read all held rows of the lane.
 CREATE INDEX outbox_tried ON outbox (outbox_obstacle(lane, exchange, routing_key, reason), held_until)
         WHERE held_until < 'infinity'::timestamptz;
+
+-- Finds the rows that a transaction must link.
+CREATE INDEX outbox_unlinked ON outbox (unlinked_in) WHERE unlinked_in IS NOT NULL;
+
+CREATE CONSTRAINT TRIGGER outbox_link_at_commit AFTER INSERT ON outbox DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.unlinked_in IS NOT NULL) EXECUTE FUNCTION outbox_link_at_commit();
 
 CREATE TRIGGER archive_copy AFTER DELETE ON outbox REFERENCING OLD TABLE AS deleted_rows FOR EACH STATEMENT EXECUTE FUNCTION archive_copy();
 
@@ -90,6 +98,21 @@ create table outbox_lane (
     autovacuum_vacuum_scale_factor = 0,
     autovacuum_vacuum_threshold = 500
 );
+
+-- The link of each recent event, in case its id is published again.
+create table outbox_link (
+    message_id text not null,
+    -- A hash of source, subject, exchange and routing key.
+    scope      bigint not null,
+    expires_at timestamptz not null,
+    link       text not null,
+    PRIMARY KEY (message_id, scope)
+) with (
+    autovacuum_vacuum_cost_delay = 0
+);
+
+-- Finds old rows to delete.
+CREATE INDEX outbox_link_expires_at ON outbox_link (expires_at);
 
 -- Running instances. Each counts them to compute its share of the lanes.
 create table outbox_relay (
@@ -129,6 +152,23 @@ create table outbox_route (
 ) with (
     fillfactor = 50
 );
+
+-- The link of each subject's last event. Its row is also the subject's lock.
+create table outbox_subject (
+    source  text not null,
+    subject text not null,
+    -- The value of the header. Empty while the row only locks a new subject.
+    link    text not null,
+    -- A day, so that most updates leave the indexes alone.
+    used_on date not null default CURRENT_DATE,
+    PRIMARY KEY (source, subject)
+) with (
+    fillfactor = 70,
+    autovacuum_vacuum_cost_delay = 0
+);
+
+-- Finds old rows to delete.
+CREATE INDEX outbox_subject_used_on ON outbox_subject (used_on);
 
 -- Events that no queue has taken, although their route has reached one before. The columns are those of the outbox.
 create table outbox_unrouted (
@@ -590,6 +630,154 @@ begin
                                   and (o.reserved_until is null or o.ticket not between first_ticket and own_ticket)))
       order by o.id desc limit 1;
     return not found;
+end $$;
+
+-- Returns the link of a subject's next event: the subject, and then four words for each event, the newest first. They
+-- are stamp, id, exchange and routing key. It keeps the last event of the newest 16 routes.
+create function outbox_link_after(last_link text, subject text, id text, exchange text, routing_key text)
+    returns text
+    language plpgsql
+as $$
+declare
+    words constant text[] := string_to_array(last_link, ' ');
+    link text;
+    routes int := 0;
+begin
+    link := concat_ws(' ', subject,
+        greatest((extract(epoch from clock_timestamp()) * 1000000)::bigint, words[2]::bigint + 1), id, exchange, routing_key);
+    for i in 2..cardinality(words) by 4 loop
+        continue when i > 2 and words[i + 2] = words[4] and words[i + 3] = words[5];
+        link := concat_ws(' ', link, words[i], words[i + 1], words[i + 2], words[i + 3]);
+        routes := routes + 1;
+        exit when routes = 16;
+    end loop;
+    return link;
+end $$;
+
+-- Links all rows of a transaction whose commit Tidings does not see. The trigger of its first row does the work.
+--
+-- If another transaction has committed a later row of the subject meanwhile, the rows get new ids. So the events leave
+-- in the order of their links.
+create function outbox_link_at_commit()
+    returns trigger
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+declare
+    own record;
+begin
+    perform from outbox o where o.lane = new.lane and o.id = new.id and o.unlinked_in is not null;
+    if not found then
+        return null;
+    end if;
+    perform outbox_lock_subjects(array_agg(o.source), array_agg(o.subject))
+       from outbox o where o.unlinked_in = new.unlinked_in;
+    for own in
+        with unlinked as materialized (
+            select o.ctid as place, o.lane, o.id, o.source, o.subject, o.message_id, o.exchange, o.routing_key, o.has_new_id
+              from outbox o where o.unlinked_in = new.unlinked_in)
+        select u.*, u.subject in (
+                   select later.subject
+                     from (select lane, min(id) as id from unlinked group by lane) first
+                    cross join lateral (select o.subject from outbox o
+                                         where o.lane = first.lane and o.id > first.id
+                                           and o.headers ->> 'tidings-link' is not null offset 0) later) as is_overtaken
+          from unlinked u order by u.lane, u.id
+    loop
+        update outbox o
+           set unlinked_in = null,
+               id = case when own.is_overtaken then nextval(('outbox_id_' || o.lane)::regclass) else o.id end,
+               headers = outbox_linked_headers(o.headers,
+                   outbox_link_event(own.source, own.subject, own.message_id, own.exchange, own.routing_key, own.has_new_id))
+         where o.ctid = own.place;
+    end loop;
+    return null;
+end $$;
+
+-- Locks a subject, and returns the link of its next event. An id that is published again gets its first link, and
+-- leaves the subject alone. Otherwise a follower would take the first copy for its predecessor. Most ids are new, and
+-- are never published again, so they are kept only for an hour.
+create function outbox_link_event(of_source text, of_subject text, of_id text, of_exchange text, of_key text,
+        is_new_id boolean)
+    returns text
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off
+as $$
+declare
+    subject_word constant text := outbox_link_word(of_subject);
+    id_word constant text := outbox_link_word(of_id);
+    exchange_word constant text := outbox_link_word(of_exchange);
+    key_word constant text := outbox_link_word(of_key);
+    own_scope constant bigint := hashtextextended(concat_ws(' ', of_source, subject_word, exchange_word, key_word), 0);
+    made text;
+begin
+    -- The events that this transaction has published through a join come first.
+    if pg_trigger_depth() = 0 and exists (select from outbox o where o.unlinked_in = pg_current_xact_id()) then
+        set constraints outbox_link_at_commit immediate;
+    end if;
+    if not is_new_id then
+        perform outbox_lock_subjects(array[of_source], array[of_subject]);
+        select l.link into made from outbox_link l where l.message_id = of_id and l.scope = own_scope;
+        if found then
+            return made;
+        end if;
+    end if;
+    insert into outbox_subject as l (source, subject, link)
+    values (of_source, of_subject, outbox_link_after('', subject_word, id_word, exchange_word, key_word))
+        on conflict (source, subject) do update
+       set link = outbox_link_after(l.link, subject_word, id_word, exchange_word, key_word), used_on = current_date
+    returning l.link into made;
+    insert into outbox_link (message_id, scope, expires_at, link)
+    values (of_id, own_scope, now() + case when is_new_id then interval '1 hour' else interval '8 days' end, made);
+    return made;
+end $$;
+
+-- Returns a text as one word of a link.
+create function outbox_link_word(value text)
+    returns text
+    language sql immutable
+as $$
+    select replace(replace(value, '%', '%25'), ' ', '%20')
+$$;
+
+-- Returns the headers of a row with its link.
+create function outbox_linked_headers(headers json, link text)
+    returns json
+    language sql stable
+as $$
+    select (coalesce(headers::jsonb, '{}') || jsonb_build_object('tidings-link', link))::json
+$$;
+
+-- Deletes up to 10,000 expired links, and as many subjects that have had no event for a week. Returns their number.
+create function outbox_links_forget()
+    returns integer
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off
+as $$
+declare
+    links int;
+    subjects int;
+begin
+    delete from outbox_link where ctid = any(array(
+        select l.ctid from outbox_link l where l.expires_at < now() limit 10000 for update skip locked));
+    get diagnostics links = row_count;
+    delete from outbox_subject where ctid = any(array(
+        select s.ctid from outbox_subject s where s.used_on < current_date - 8 limit 10000 for update skip locked));
+    get diagnostics subjects = row_count;
+    return links + subjects;
+end $$;
+
+-- Locks subjects until the transaction ends. All transactions lock in one order, so they cannot deadlock here.
+create function outbox_lock_subjects(sources text[], subjects text[])
+    returns void
+    language plpgsql
+    set search_path = tidings
+as $$
+begin
+    insert into outbox_subject as l (source, subject, link)
+    select distinct s.source, s.subject, '' from unnest(sources, subjects) s (source, subject) order by 1, 2
+        on conflict (source, subject) do update set link = l.link where false;
 end $$;
 
 -- Returns one number for all rows of a lane that fail for the same cause: same route and same reason, apart from

@@ -1,5 +1,41 @@
--- Retries, dead letters and pauses.
+-- Retries, dead letters, pauses and the order of queues.
 -- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
+
+-- Instances that have held a delivery for long. It may be a predecessor, so its followers go on waiting.
+create table queue_holder (
+    queue      text not null,
+    instance   text not null,
+    since      timestamptz not null,
+    expires_at timestamptz not null,
+    PRIMARY KEY (queue, instance)
+);
+
+-- Since when a queue gets the events of a binding. It waits for no earlier predecessor. Both values are stamps.
+create table queue_start (
+    queue    text not null,
+    exchange text not null,
+    pattern  text not null,
+    since    bigint not null,
+    -- Lower than "since" if the queue has received an older event.
+    oldest   bigint not null,
+    PRIMARY KEY (queue, exchange, pattern)
+);
+
+-- Whether only one instance may read a queue, and which one.
+create table queue_turn (
+    queue        text not null,
+    -- The exchanges that may bring events without a link. The first event with a link removes its exchange.
+    unproven     text[] not null,
+    -- Events without a link have come.
+    needed_until timestamptz not null default '-infinity'::timestamptz,
+    -- For each transport on which the queue is read, the instance that has the turn, and until when.
+    holders      jsonb not null default '{}'::jsonb,
+    PRIMARY KEY (queue)
+) with (
+    fillfactor = 50,
+    autovacuum_vacuum_scale_factor = 0,
+    autovacuum_vacuum_threshold = 500
+);
 
 create table subscription_pause (
     queue text not null,
@@ -55,6 +91,10 @@ create table unhandled (
     edited_body          bytea,
     discarded_at         timestamptz,
     discard_reason       text,
+    publisher            text not null default ''::text,
+    stamp                bigint not null default 0,
+    predecessor_id       text,
+    waits_until          timestamptz,
     PRIMARY KEY (id),
     UNIQUE (queue, source, message_id),
     CHECK ((state = 'DISCARDED'::text) = (discarded_at IS NOT NULL AND discard_reason IS NOT NULL)),
@@ -71,11 +111,11 @@ create table unhandled (
 CREATE INDEX unhandled_awaits_version ON unhandled (queue, id)
         WHERE state = 'DEAD'::text AND awaits_version_since IS NOT NULL;
 
--- Finds subjects that wait.
-CREATE INDEX unhandled_behind ON unhandled (queue, subject, id) WHERE state = 'BEHIND'::text;
+-- Finds the first waiting message of each subject and publisher.
+CREATE INDEX unhandled_behind ON unhandled (queue, subject, publisher, stamp, id) WHERE state = 'BEHIND'::text;
 
 -- Finds the first and the last message for which a subject waits.
-CREATE INDEX unhandled_chain ON unhandled (queue, subject, id) WHERE blocks AND state <> 'DISCARDED'::text;
+CREATE INDEX unhandled_chain ON unhandled (queue, subject, stamp, id) WHERE blocks AND state <> 'DISCARDED'::text;
 
 -- Lists dead letters.
 CREATE INDEX unhandled_dead ON unhandled (id) WHERE state = 'DEAD'::text;
@@ -96,6 +136,10 @@ CREATE INDEX unhandled_failed_again ON unhandled (replay)
 -- Finds recent failures, to retry them at once.
 CREATE INDEX unhandled_failed ON unhandled (queue, last_failure, id) WHERE state = 'RETRY'::text;
 
+-- Finds events whose predecessor is overdue.
+CREATE INDEX unhandled_waits_until ON unhandled (queue, waits_until)
+        WHERE state = 'BEHIND'::text AND waits_until IS NOT NULL;
+
 -- Locks a subject until the transaction ends. So nobody adds a waiting message while another transaction looks for one.
 create function lock_subject(queue text, subject text)
     returns void
@@ -105,6 +149,67 @@ as $$
     select pg_advisory_xact_lock(hashtext('unhandled'::regclass::oid::text || ' ' || queue), hashtext(subject))
 $$;
 
+-- Records the bindings of a queue at the start of an instance, and forgets the others. A new queue that may get events
+-- without a link has one reader until it knows better. "doubted" is null if its instances never take turns.
+create function queue_begin(of_queue text, exchanges text[], patterns text[], doubted text[])
+    returns void
+    language plpgsql
+    set search_path = tidings set jit = off
+as $$
+declare
+    by_now constant bigint := (extract(epoch from clock_timestamp()) * 1000000)::bigint;
+begin
+    perform pg_advisory_xact_lock(hashtext('queue_start'::regclass::oid::text), hashtext(of_queue));
+    delete from queue_holder h where h.queue = of_queue and h.expires_at < now();
+    delete from queue_start s
+     where s.queue = of_queue and (s.exchange, s.pattern) not in (select * from unnest(exchanges, patterns));
+    insert into queue_start select of_queue, b.exchange, b.pattern, by_now, by_now from unnest(exchanges, patterns) b (exchange, pattern)
+        on conflict do nothing;
+    insert into queue_turn (queue, unproven) select of_queue, doubted where doubted is not null on conflict do nothing;
+end $$;
+
+-- Adds what an instance has seen on its queues, and takes, renews or releases their turns. Returns their states.
+create function queue_take_turns(me text, transport text, wishes jsonb, lease_ms bigint)
+    returns TABLE(queue text, unproven text[], is_needed boolean, is_held boolean)
+    language plpgsql
+    set search_path = tidings set jit = off
+as $$
+#variable_conflict use_column
+declare
+    by_now constant timestamptz := clock_timestamp();
+    wish record;
+    old queue_turn;
+    turn queue_turn;
+    holder jsonb;
+begin
+    for wish in
+        select * from jsonb_to_recordset(wishes)
+                   as w (queue text, wants boolean, is_asked boolean, proven text[], unlinked text[], needed_ms bigint)
+         order by w.queue
+    loop
+        insert into queue_turn (queue, unproven) values (wish.queue, '{}') on conflict do nothing;
+        select * into old from queue_turn t where t.queue = wish.queue for update;
+        turn := old;
+        holder := old.holders -> transport;
+        turn.unproven := array(select unnest(old.unproven) except select unnest(wish.proven) union select unnest(wish.unlinked) order by 1);
+        if wish.needed_ms > 0 then
+            turn.needed_until := greatest(old.needed_until, by_now + wish.needed_ms * interval '1 ms');
+        end if;
+        if wish.wants and (wish.is_asked or turn.needed_until > by_now or cardinality(turn.unproven) > 0) then
+            if holder ->> 'instance' = me or holder is null or (holder ->> 'until')::timestamptz < by_now then
+                turn.holders := old.holders || jsonb_build_object(transport,
+                    jsonb_build_object('instance', me, 'until', by_now + lease_ms * interval '1 ms'));
+            end if;
+        elsif holder ->> 'instance' = me then
+            turn.holders := old.holders - transport;
+        end if;
+        update queue_turn t
+           set unproven = turn.unproven, needed_until = turn.needed_until, holders = turn.holders
+         where t.queue = wish.queue and turn is distinct from old;
+        return query select turn.queue, turn.unproven, turn.needed_until > by_now, turn.holders -> transport ->> 'instance' is not distinct from me;
+    end loop;
+end $$;
+
 -- Does the same, but returns false instead of waiting.
 create function try_lock_subject(queue text, subject text)
     returns boolean
@@ -113,6 +218,24 @@ create function try_lock_subject(queue text, subject text)
 as $$
     select pg_try_advisory_xact_lock(hashtext('unhandled'::regclass::oid::text || ' ' || queue), hashtext(subject))
 $$;
+
+-- Returns the id of the nearest message that holds up a place in a subject, or null. It searches from the end, as
+-- unhandled_is_blocked does, and not below from_stamp and from_id.
+create function unhandled_before(of_queue text, of_subject text, of_publisher text, of_stamp bigint, of_id bigint,
+        from_stamp bigint DEFAULT 0, from_id bigint DEFAULT 0)
+    returns bigint
+    language plpgsql stable
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set enable_sort = off
+        set jit = off
+as $$
+begin
+    return (select b.id from unhandled b
+             where b.queue = of_queue and b.subject = of_subject and b.blocks and b.state <> 'DISCARDED'
+               and (b.stamp, b.id) < (of_stamp, of_id) and (b.stamp, b.id) > (from_stamp, from_id)
+               and (of_publisher = '' or b.publisher in ('', of_publisher))
+             order by b.stamp desc, b.id desc limit 1);
+end $$;
 
 -- Claims due messages, the oldest due time first. Of messages that block their subject, only the first can be claimed.
 -- It is marked by "leads", so that the next claim need not check again. is_suspect selects the suspected poison
@@ -136,12 +259,7 @@ begin
         select u.id, u.due_at, octet_length(coalesce(u.edited_body, u.body)) as size from unhandled u
          where u.queue = wanted_queue and u.state = 'RETRY' and u.due_at >= from_due and u.due_at <= by_now
            and (u.attempts > u.ended) = is_suspect
-           -- From the end, as in unhandled_is_blocked.
-           and (u.leads or not u.blocks or (
-                   select before.id from unhandled before
-                    where before.queue = u.queue and before.subject between u.subject and u.subject and before.blocks
-                      and before.state <> 'DISCARDED' and before.id < u.id
-                    order by before.subject desc, before.id desc limit 1) is null)
+           and (u.leads or not u.blocks or unhandled_before(u.queue, u.subject, u.publisher, u.stamp, u.id) is null)
          order by u.due_at
          limit row_limit
          for update of u skip locked),
@@ -237,7 +355,7 @@ begin
                  where u.queue = q and u.state = 'RETRY' and (u.attempts > u.ended) = yes and u.due_at >= from_due
                  order by u.due_at limit 1) <= soon
             or with_behind and (select u.id from unhandled u
-                                 where u.queue = q and u.state = 'BEHIND' order by u.subject, u.id limit 1) is not null);
+                                 where u.queue = q and u.state = 'BEHIND' order by u.subject, u.publisher limit 1) is not null);
 end $$;
 
 -- Stores the failure of a claimed message. Returns false if the claim is not valid any more.
@@ -259,6 +377,24 @@ begin
     return found;
 end $$;
 
+-- Returns the first of the messages that hold up a publisher's subject.
+create function unhandled_first(of_queue text, of_subject text, of_publisher text)
+    returns TABLE(id bigint, state text, due_at timestamptz, has_begun boolean, is_stranded boolean)
+    language plpgsql stable
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set enable_sort = off
+        set jit = off
+as $$
+begin
+    return query
+    select f.id, f.state, f.due_at, f.attempts > f.ended,
+           f.state = 'BEHIND' and f.waits_until is null and unhandled_before(f.queue, f.subject, f.publisher, f.stamp, f.id) is null
+      from unhandled f
+     where f.queue = of_queue and f.subject = of_subject and f.blocks and f.state <> 'DISCARDED'
+       and (of_publisher = '' or f.publisher in ('', of_publisher))
+     order by f.stamp, f.id limit 1;
+end $$;
+
 -- Returns whether later messages of a subject must wait. It searches from the end: an old snapshot may keep many
 -- deleted rows at the beginning of the index.
 create function unhandled_is_blocked(of_queue text, of_subject text)
@@ -271,60 +407,105 @@ begin
     return (select u.id from unhandled u
              where u.queue = of_queue and u.subject between of_subject and of_subject
                and u.blocks and u.state <> 'DISCARDED'
-             order by u.subject desc, u.id desc limit 1) is not null;
+             order by u.subject desc, u.stamp desc, u.id desc limit 1) is not null;
 end $$;
 
--- Makes the first message of a subject due, if it waits for others that are gone. The caller must hold lock_subject,
--- and must know that no row up to none_up_to is left. Deleted rows up to there are skipped.
-create function unhandled_next(of_queue text, of_subject text, none_up_to bigint)
-    returns void
-    language plpgsql
-    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
-        set enable_hashjoin = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan
+-- Returns whether an event must wait for a predecessor that is neither done nor stored. A stored one holds it up by
+-- its stamp, even if it blocked nothing so far. The caller holds lock_subject.
+create function unhandled_must_await(of_queue text, of_source text, of_subject text, predecessor text,
+        its_stamp bigint)
+    returns boolean
+    language plpgsql strict
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set enable_sort = off
+        set jit = off
 as $$
 declare
-    first_id bigint;
-    first_state text;
+    stored record;
 begin
-    select f.id, f.state into first_id, first_state from unhandled f
-     where f.queue = of_queue and f.subject between of_subject and of_subject
-       and f.blocks and f.state <> 'DISCARDED' and f.id > none_up_to
-     order by f.subject, f.id limit 1;
-    -- Only by its key, as in unhandled_settle. The subject's lock keeps others from changing a row with the state
-    -- BEHIND.
-    if first_state = 'BEHIND' then
-        update unhandled u set state = 'RETRY', due_at = clock_timestamp(), leads = true where u.id = first_id;
+    select u.id, u.blocks into stored from unhandled u
+     where u.queue = of_queue and u.source = of_source and u.message_id = predecessor;
+    if not found then
+        return not inbox_knows(of_queue, of_source, predecessor);
     end if;
+    if not stored.blocks then
+        update unhandled u set blocks = true, subject = of_subject, publisher = of_source, stamp = its_stamp, leads = false
+         where u.id = stored.id;
+    end if;
+    return false;
 end $$;
 
--- Makes messages due that wait although no message is before them, for example because somebody deleted it by hand. It
--- checks up to subject_limit subjects, and returns the last one; an empty text at the end.
+-- For each publisher of a subject, makes the first waiting message due if nothing holds it up. Returns whether it has
+-- made one due. A row that another transaction has locked is left to that one, or to unhandled_promote.
+--
+-- The caller may know that no row before a place holds up one publisher, or all. The deleted rows there are skipped.
+create function unhandled_next(of_queue text, of_subject text, none_up_to bigint, its_stamp bigint DEFAULT 0,
+        its_publisher text DEFAULT ''::text)
+    returns boolean
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set enable_sort = off
+        set jit = off
+as $$
+declare
+    of_publisher text := (select u.publisher from unhandled u where u.queue = of_queue and u.subject = of_subject
+                             and u.state = 'BEHIND' order by u.publisher desc, u.stamp desc, u.id desc limit 1);
+    from_stamp bigint;
+    from_id bigint;
+    first record;
+    is_done boolean;
+    has_freed boolean := false;
+begin
+    while of_publisher is not null loop
+        from_stamp := case when its_publisher in ('', of_publisher) then its_stamp else 0 end;
+        from_id := case when its_publisher in ('', of_publisher) then none_up_to else 0 end;
+        select u.id, u.stamp, u.source, u.predecessor_id, u.waits_until into first from unhandled u
+         where u.queue = of_queue and u.subject = of_subject and u.state = 'BEHIND' and u.publisher = of_publisher
+           and (u.stamp, u.id) > (from_stamp, from_id)
+         order by u.stamp, u.id limit 1;
+        if found and unhandled_before(of_queue, of_subject, of_publisher, first.stamp, first.id, from_stamp, from_id) is null then
+            is_done := first.predecessor_id is null;
+            if not is_done then
+                is_done := inbox_knows(of_queue, first.source, first.predecessor_id) or exists (
+                    select from unhandled p where p.queue = of_queue and p.source = first.source
+                       and p.message_id = first.predecessor_id and (p.state = 'DISCARDED' or not p.blocks));
+            end if;
+            if is_done or first.waits_until is null then
+                -- Only by its key, as in unhandled_settle.
+                update unhandled u
+                   set state = 'RETRY', due_at = clock_timestamp(), leads = true, waits_until = null,
+                       predecessor_id = case when not is_done then u.predecessor_id end
+                 where u.id = (select case when l.state = 'BEHIND' then l.id end from unhandled l
+                                where l.id = first.id for update skip locked);
+                has_freed := has_freed or found;
+            end if;
+        end if;
+        of_publisher := (select u.publisher from unhandled u
+                          where u.queue = of_queue and u.subject = of_subject and u.state = 'BEHIND' and u.publisher < of_publisher
+                          order by u.publisher desc, u.stamp desc, u.id desc limit 1);
+    end loop;
+    return has_freed;
+end $$;
+
+-- Makes messages due that nothing holds up any more: an instance has died before its look, or somebody has deleted a row
+-- by hand. It checks up to subject_limit subjects, and returns the last one; an empty text at the end.
 create function unhandled_promote(of_queue text, after_subject text, subject_limit integer)
     returns text
     language plpgsql
-    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
-        set enable_hashjoin = off set enable_sort = off set jit = off set plan_cache_mode = force_generic_plan
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set enable_sort = off
+        set jit = off
 as $$
 declare
-    waits record;
     looked_at text := after_subject;
 begin
     for i in 1..subject_limit loop
-        select u.id, u.subject into waits from unhandled u
-         where u.queue = of_queue and u.subject > looked_at and u.state = 'BEHIND'
-         order by u.subject, u.id limit 1;
-        if not found then
+        looked_at := (select u.subject from unhandled u where u.queue = of_queue and u.subject > looked_at and u.state = 'BEHIND'
+                       order by u.subject, u.publisher limit 1);
+        if looked_at is null then
             return '';
         end if;
-        looked_at := waits.subject;
-        -- A transaction that holds the lock looks for the next message itself.
-        if (select before.id from unhandled before
-             where before.queue = of_queue and before.subject between looked_at and looked_at and before.blocks
-               and before.state <> 'DISCARDED' and before.id < waits.id
-             order by before.subject desc, before.id desc limit 1) is null
-                and try_lock_subject(of_queue, looked_at) then
-            perform unhandled_next(of_queue, looked_at, waits.id - 1);
-        end if;
+        perform unhandled_next(of_queue, looked_at, 0);
     end loop;
     return looked_at;
 end $$;
@@ -458,7 +639,48 @@ begin
         return false;
     end if;
     if gone.blocks then
-        perform unhandled_next(gone.queue, gone.subject, case when gone.leads then settled else 0 end);
+        perform unhandled_next(gone.queue, gone.subject, case when gone.leads then settled else 0 end,
+                               case when gone.leads then gone.stamp else 0 end, gone.publisher);
     end if;
     return true;
+end $$;
+
+-- Ends up to 200 waits for predecessors that neither the broker nor an instance can have any more. The consumer judges
+-- these events when it claims them. Returns the number of ended waits.
+create function unhandled_stop_waiting(of_queue text, broker_behind_ms bigint)
+    returns integer
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set enable_sort = off
+        set jit = off
+as $$
+declare
+    passed constant timestamptz := least(clock_timestamp() - broker_behind_ms * interval '1 ms',
+        (select min(h.since) from queue_holder h where h.queue = of_queue and h.expires_at > now()));
+    subjects text[];
+begin
+    with ended as (
+        update unhandled u set waits_until = null
+         where u.id = any(array(select w.id from unhandled w
+                                 where w.queue = of_queue and w.state = 'BEHIND' and w.waits_until < passed
+                                 order by w.waits_until limit 200 for update skip locked))
+        returning u.subject)
+    select array_agg(e.subject) into subjects from ended e;
+    perform unhandled_wake(of_queue, subjects);
+    return coalesce(cardinality(subjects), 0);
+end $$;
+
+-- Frees the followers of events that have just ended. Returns whether one is due now.
+create function unhandled_wake(of_queue text, subjects text[])
+    returns boolean
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set enable_sort = off
+        set jit = off
+as $$
+begin
+    return (select bool_or(unhandled_next(of_queue, s, 0)) is true
+              from unnest(subjects) s
+             where (select u.id from unhandled u where u.queue = of_queue and u.subject = s and u.state = 'BEHIND'
+                     order by u.publisher desc, u.stamp desc, u.id desc limit 1) is not null);
 end $$;

@@ -28,6 +28,7 @@ create table scheduled (
     tracestate     text,
     body           bytea not null,
     headers        json,
+    is_linked      boolean,
     PRIMARY KEY (source, message_id)
 );
 
@@ -81,10 +82,11 @@ begin
             returning s.*)
         insert into outbox
                (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                media_type, correlation_id, traceparent, tracestate, body, headers)
+                media_type, correlation_id, traceparent, tracestate, body, headers, unlinked_in, has_new_id)
         select g.lane, nextval(('outbox_id_' || g.lane)::regclass), g.subject, g.must_route, g.exchange, g.routing_key,
-               g.message_id, g.source, g.type, g.time, g.media_type, g.correlation_id, g.traceparent, g.tracestate,
-               g.body, g.headers
+               g.message_id, g.source, g.type, g.time, g.media_type, g.correlation_id, g.traceparent, g.tracestate, g.body, g.headers,
+               case when coalesce(g.is_linked, not g.must_route and g.subject not like 'tidings:after:%')
+                    then pg_current_xact_id() end, false
           from (select * from gone order by due_at, seq) g;
         get diagnostics count = row_count;
     end if;

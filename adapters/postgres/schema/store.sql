@@ -37,7 +37,7 @@ end $$;
 create function store_last_migration()
     returns integer
     language sql immutable
-as $$select 33$$;
+as $$select 35$$;
 
 -- Raises each sequence that is behind its table, and returns the names of these sequences. It never lowers one.
 --
@@ -145,11 +145,17 @@ begin
                select from unhandled u
                 where u.state = 'RETRY' and (u.due_at <= by_now or u.attempts > u.ended)
                   and not exists (select from subscription_pause p where p.queue = u.queue)
-                  and (u.leads or not u.blocks or not exists (
-                          select from unhandled before
-                           where before.queue = u.queue and before.subject = u.subject and before.blocks
-                             and before.state <> 'DISCARDED' and before.id < u.id))
+                  and (u.leads or not u.blocks or unhandled_before(u.queue, u.subject, u.publisher, u.stamp, u.id) is null)
                 limit most) retries)
+        -- Followers are a part of their queue's backlog, unless they wait for a person or for a later attempt.
+        + (select coalesce(sum(w.rows), 0)::bigint
+             from (select queue, subject, publisher, count(*) as rows
+                     from (select u.queue, u.subject, u.publisher from unhandled u
+                            where u.state = 'BEHIND' and u.stamp > 0
+                              and not exists (select from subscription_pause p where p.queue = u.queue) limit most) u
+                    group by queue, subject, publisher) w
+            cross join lateral unhandled_first(w.queue, w.subject, w.publisher) f
+            where f.state = 'BEHIND' or (f.state = 'RETRY' and (f.due_at <= by_now or f.has_begun)))
         + (select count(*) from (
                select from outbox o where o.given_up_at is null and (o.held_until is null or o.held_until <= by_now)
                 limit most) unsent)

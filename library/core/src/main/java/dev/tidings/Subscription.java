@@ -201,8 +201,8 @@ public interface Subscription {
 
     /**
      * Handles several waiting messages in one transaction. For handlers whose only effect is in the database. Cannot
-     * be combined with {@link #atLeastOnce}, {@link #answerWithIntent} or {@link #circuitBreaker}. With
-     * {@link #ordered()}, a batch has one message of each subject.
+     * be combined with {@link #atLeastOnce}, {@link #answerWithIntent} or {@link #circuitBreaker}. A batch
+     * has one event of each subject, unless the order is {@link Ordering#NONE}.
      *
      * <p>If one message fails, the batch rolls back. The others are handled without it, and it is handled again alone.
      * If the commit fails, all its messages are handled again, one by one. A failure in a batch counts as no attempt.
@@ -251,10 +251,10 @@ public interface Subscription {
     Subscription idIsSubject();
 
     /**
-     * Sets where a bare message has its subject. An {@link #ordered()} subscription needs it. Default: no subject.
+     * Sets where a bare message has its subject. Default: no subject.
      *
-     * <p>Without a value there, an ordered subscription takes the {@link Subject} of the data. If that is missing too, the
-     * message has no order, and the log reports the first one.
+     * <p>Without a value there, a subscription with an order takes the {@link Subject} of the data. If that is missing
+     * too, the message has no order.
      */
     Subscription subjectFrom(Place place);
 
@@ -349,28 +349,26 @@ public interface Subscription {
         return retryOn(failure, Backoff.none());
     }
 
-    /** Handles messages in order, with {@link Ordering#BLOCK}. See {@link #ordered(Ordering)}. */
+    /** Keeps the order of all messages, with {@link Ordering#BLOCK}. See {@link #ordered(Ordering)}. */
     default Subscription ordered() {
         return ordered(Ordering.BLOCK);
     }
 
     /**
-     * Handles messages with the same subject one after the other, in the queue's order, across all instances. Messages
-     * with different subjects are handled at the same time. The broker delivers the queue, or each of
-     * its partitions, to one instance at a time. Needs a store.
+     * Sets the order of messages with the same subject. Messages with different subjects are handled at the same time.
      *
-     * <p>Kafka has no order between topics. Equal subjects of different topics still wait for each other's retries and
-     * dead letters.
+     * <p>Without this call, the events of one subject and publisher are handled in the order of their commits, and a
+     * failed one holds up the later ones. All instances read the queue, unless programs without Tidings send to it. There
+     * is no order by default without a store, and for a subscription that is {@link #atLeastOnce}, {@link #shared}, a
+     * {@link #broadcast()}, or has an {@link #answer} handler.
      *
-     * <p>Messages without a subject keep their order only within the transaction that published them, and only while
-     * nothing fails or stops.
+     * <p>{@link Ordering#BLOCK} and {@link Ordering#SKIP} also order commands, and need a store. The queue, or each of its
+     * partitions, then has one reader at a time. Messages without a subject keep their order within the transaction that
+     * published them, while nothing fails or stops.
      *
-     * <p>A message with unfit data or an unknown type counts as failed: with {@link Ordering#BLOCK}, it blocks its
-     * subject. A message with an unreadable envelope blocks nothing, except that the Kafka record of another program
-     * blocks its key. With {@link Ordering#SKIP}, a message also counts as failed when it has lost its instance three
-     * times.
-     *
-     * @param ordering default {@link Ordering#NONE}
+     * <p>A message with unfit data or an unknown type counts as failed. A message with an unreadable envelope blocks its
+     * subject only if Tidings has published it, or if it is the Kafka record of another program. With
+     * {@link Ordering#SKIP}, a message also counts as failed when it has lost its instance three times.
      */
     Subscription ordered(Ordering ordering);
 

@@ -7,6 +7,7 @@ import dev.tidings.internal.broker.BrokerNotes;
 import dev.tidings.internal.broker.HostedService;
 import dev.tidings.internal.broker.LocalDelivery;
 import dev.tidings.internal.broker.Prefetches;
+import dev.tidings.internal.broker.Turns;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.kafka.internal.admin.ClusterOperations;
@@ -81,6 +82,7 @@ final class KafkaClient implements Broker, HostedService.Host, KafkaOperations.S
                 cluster.settings().tags(),
                 new GroupMembers(cluster),
                 new Prefetches(),
+                new Turns(),
                 LocalDelivery.NEVER,
                 cluster.keyTypes(),
                 this,

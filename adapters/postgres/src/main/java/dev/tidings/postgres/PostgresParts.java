@@ -13,8 +13,10 @@ import dev.tidings.internal.store.ArchiveRecords;
 import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.MessageHistory;
+import dev.tidings.internal.store.OrderRecords;
 import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.OutboxView;
@@ -40,8 +42,10 @@ import dev.tidings.postgres.internal.eventstore.PostgresProjectionLog;
 import dev.tidings.postgres.internal.eventstore.PostgresProjections;
 import dev.tidings.postgres.internal.inbox.PostgresAnswers;
 import dev.tidings.postgres.internal.inbox.PostgresDeadLetters;
+import dev.tidings.postgres.internal.inbox.PostgresFollowers;
 import dev.tidings.postgres.internal.inbox.PostgresHistory;
 import dev.tidings.postgres.internal.inbox.PostgresInbox;
+import dev.tidings.postgres.internal.inbox.PostgresOrder;
 import dev.tidings.postgres.internal.inbox.PostgresPauses;
 import dev.tidings.postgres.internal.inbox.PostgresRetries;
 import dev.tidings.postgres.internal.inbox.PostgresReturns;
@@ -92,6 +96,7 @@ final class PostgresParts implements StoreParts {
     private final OutboxParts outbox;
     private final Inbox inbox;
     private final Unhandled unhandled;
+    private final FollowerRecords followers;
     private final Answers answers;
     private final SagaStore sagaStore;
     private final Sagas sagas;
@@ -127,9 +132,9 @@ final class PostgresParts implements StoreParts {
                 new PostgresSignal(
                         database, listening == null ? null : new Database(listening), schema, Environment.system()));
         this.inbox = bounded.repeatable(Inbox.class, new PostgresInbox(database, schema, changesPartitions));
-        this.unhandled = new Unhandled(
-                new PostgresUnhandled(database, schema, sequences),
-                bounded.quick(Returns.class, new PostgresReturns(database, schema)));
+        var stored = new PostgresUnhandled(database, schema, sequences);
+        this.followers = new PostgresFollowers(database, schema, stored);
+        this.unhandled = new Unhandled(stored, bounded.quick(Returns.class, new PostgresReturns(database, schema)));
         this.answers = bounded.patient(Answers.class, new PostgresAnswers(schema));
         this.sagaStore = bounded.repeatable(SagaStore.class, new PostgresSagaStore(database, schema));
         this.sagas = new PostgresSagas(forPeople, schema);
@@ -181,6 +186,16 @@ final class PostgresParts implements StoreParts {
     @Override
     public Unhandled unhandled() {
         return unhandled;
+    }
+
+    @Override
+    public FollowerRecords followers() {
+        return followers;
+    }
+
+    @Override
+    public OrderRecords order() {
+        return new PostgresOrder(database, schema);
     }
 
     @Override

@@ -96,7 +96,7 @@ class GuaranteesTest {
                 tidings.join(connection).publish(new Moved("chair", -level));
                 connection.rollback();
                 world.effect(() -> connection, "change", "any"); // takes the snapshot
-                tidings.inTransaction(tx -> tx.publish(new Moved("chair", 0)));
+                tidings.inTransaction(tx -> tx.publish(new Moved("table", 0)));
                 Idle.await(world, QUEUE); // the relay has changed the outbox since
                 tidings.join(connection).publish(new Moved("chair", level));
                 connection.commit();
@@ -104,7 +104,7 @@ class GuaranteesTest {
         }
 
         Idle.await(world, QUEUE);
-        assertThat(heard).containsExactly(0L, 1L, 0L, 2L, 0L, 4L, 0L, 8L);
+        assertThat(heard).containsExactlyInAnyOrder(0L, 1L, 0L, 2L, 0L, 4L, 0L, 8L);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.BrokerStatus;
+import dev.tidings.Ordering;
 import dev.tidings.PublishOptions;
 import dev.tidings.RelaySettings;
 import dev.tidings.Subscription;
@@ -271,8 +272,10 @@ class HazardsTest {
     void one_of_two_simultaneous_duplicates_takes_effect() throws Exception {
         var both = new CountDownLatch(2);
         for (var instance : List.of("first", "second"))
-            world.start(application ->
-                    application.subscribe(Subscription.of(QUEUE).concurrency(1).on(Moved.class, (message, tx) -> {
+            world.start(application -> application.subscribe(Subscription.of(QUEUE)
+                    .ordered(Ordering.NONE)
+                    .concurrency(1)
+                    .on(Moved.class, (message, tx) -> {
                         both.countDown();
                         both.await();
                         world.effect(tx::connection, message.data().thing(), instance);
@@ -293,8 +296,10 @@ class HazardsTest {
     void duplicates_in_one_instance_run_one_handler() {
         var runs = new AtomicInteger();
         var second = new CountDownLatch(1);
-        var tidings = world.start(application ->
-                application.subscribe(Subscription.of(QUEUE).concurrency(4).on(Moved.class, (message, tx) -> {
+        var tidings = world.start(application -> application.subscribe(Subscription.of(QUEUE)
+                .ordered(Ordering.NONE)
+                .concurrency(4)
+                .on(Moved.class, (message, tx) -> {
                     if (message.id().equals("move-2")) second.countDown(); // it arrives after both copies of the other
                     else second.await();
                     runs.incrementAndGet();

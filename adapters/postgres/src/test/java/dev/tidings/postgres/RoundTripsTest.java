@@ -2,6 +2,7 @@ package dev.tidings.postgres;
 
 import static dev.tidings.fixtures.RoundTrips.fewest;
 import static dev.tidings.fixtures.RoundTrips.fewestHere;
+import static dev.tidings.fixtures.RoundTrips.fewestOfWorkers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -122,7 +123,7 @@ class RoundTripsTest {
             tx.publish(new Placed("order", 1, false));
         });
 
-        assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1))).isEqualTo(3);
+        assertThat(fewestOfWorkers(QUEUE, () -> handle(tidings, 1))).isEqualTo(3);
     }
 
     /** On a slow machine, some copies are too old. */
@@ -131,7 +132,7 @@ class RoundTripsTest {
         var tidings = subscribed(UnaryOperator.identity(), (message, tx) -> work(tx));
 
         await().untilAsserted(() -> assertThat(RoundTrips.of(() -> handle(tidings, 1, PublishOptions::none)))
-                .filteredOn(thread -> thread.startsWith(QUEUE + "-"))
+                .filteredOn(thread -> RoundTrips.isWorker(thread, QUEUE))
                 .hasSize(2));
     }
 
@@ -141,7 +142,7 @@ class RoundTripsTest {
         world.execute("insert into {schema}.service_link select queue, 'former', type from {schema}.service_binding");
         var tidings = subscribed(UnaryOperator.identity(), (message, tx) -> work(tx));
 
-        assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1))).isEqualTo(3);
+        assertThat(fewestOfWorkers(QUEUE, () -> handle(tidings, 1))).isEqualTo(3);
         await().untilAsserted(
                         () -> assertThat(world.count("select count(*) from {schema}.inbox where consumer = 'former'"))
                                 .isEqualTo(2L * number)); // an id without a time has two rows
@@ -178,7 +179,7 @@ class RoundTripsTest {
     void a_batch_adds_a_lookup_and_a_commit_to_the_statements_of_its_handlers() throws Exception {
         var tidings = subscribed(subscription -> subscription.concurrency(1).batched(MANY), (message, tx) -> work(tx));
 
-        assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1 + MANY))).isEqualTo(3 + MANY + 2);
+        assertThat(fewestOfWorkers(QUEUE, () -> handle(tidings, 1 + MANY))).isEqualTo(3 + MANY + 2);
     }
 
     @Test
@@ -242,7 +243,7 @@ class RoundTripsTest {
     }
 
     private Moved next() {
-        return new Moved("chair", number++);
+        return new Moved("chair" + number, number++);
     }
 
     private void work(Transaction tx) throws SQLException {

@@ -14,6 +14,7 @@ import dev.tidings.internal.broker.Prefetches;
 import dev.tidings.internal.broker.QueueReaders;
 import dev.tidings.internal.broker.ReaderTags;
 import dev.tidings.internal.broker.Routing;
+import dev.tidings.internal.broker.Turns;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Delivery;
@@ -58,6 +59,7 @@ final class AmqpBroker implements Broker {
     private final Semaphore turnToDeclare = new Semaphore(1, true);
     private final ReaderTags tags = new ReaderTags();
     private final Prefetches prefetches = new Prefetches();
+    private final Turns turns = new Turns();
     private final TopologyMode mode;
     private final KnownTopology known = new KnownTopology(Environment.system(), this::isRead);
     private final ExistingParts existing;
@@ -80,7 +82,7 @@ final class AmqpBroker implements Broker {
         this.existing = existing;
         this.priority = priority;
         this.publishingSide = new PublishingSide(
-                new DeclaredTopology(topology, existing, conditions, turnToDeclare, known),
+                new DeclaredTopology(topology, existing, conditions, turnToDeclare, known, turns),
                 limits,
                 this::publishingStatus,
                 this::publishingEnded,
@@ -99,6 +101,7 @@ final class AmqpBroker implements Broker {
                 tags,
                 QueueReaders.UNKNOWN,
                 prefetches,
+                turns,
                 LocalDelivery.NEVER,
                 DeclaredTypes.IGNORED,
                 HostedService.Host.INDIFFERENT,
@@ -123,6 +126,9 @@ final class AmqpBroker implements Broker {
     @Override
     public CompletionStage<Void> declare(Topology topology) {
         existing.report(topology);
+        // Only a declaration shows whether a queue has a single active consumer.
+        for (var queue : topology.orderedQueues())
+            if (mode != TopologyMode.DECLARE || existing.queues().contains(queue)) turns.require(queue);
         var declared = publishingSide.topology().add(topology).copy(); // callers must not share a timeout
         var unused = consumingSide.topology.add(topology); // the publishing side's answer is enough
         publishing.nudge();
@@ -277,7 +283,7 @@ final class AmqpBroker implements Broker {
         private long lookedAt = System.nanoTime();
 
         ConsumingSide(TopologyMode mode) {
-            this.topology = new DeclaredTopology(mode, existing, conditions, turnToDeclare, known);
+            this.topology = new DeclaredTopology(mode, existing, conditions, turnToDeclare, known, turns);
         }
 
         @Override
@@ -300,19 +306,23 @@ final class AmqpBroker implements Broker {
             for (var reader : readers) if (reader.hasLostChannel()) topology.forget(reader.queue()); // perhaps deleted
             topology.declareOn(connection);
             for (var reader : readers) {
-                if (!topology.mayConsume(reader.queue())) continue;
+                if (!mayConsume(reader.queue())) continue;
                 // The next pass declares the missing queue before it reads from it.
-                if (reader.readOn(connection, topology.isOrdered(reader.queue()))) continue;
+                if (reader.readOn(connection, topology.isOrdered(reader.queue()), turns.isTaken(reader.queue())))
+                    continue;
                 if (reader.isTemporary()) topology.forget(); // one of its exchanges is missing
                 else topology.forget(reader.queue());
             }
         }
 
+        private boolean mayConsume(String queue) {
+            return !turns.areNeeded(queue) || turns.isTaken(queue);
+        }
+
         @Override
         public long untilRetry(long now) {
             long wait = Math.min(topology.untilRetry(now), Math.max(0, lookedAt + LOOKS_FOR_QUEUES_EVERY - now));
-            for (var reader : readers)
-                if (topology.mayConsume(reader.queue())) wait = Math.min(wait, reader.untilRetry(now));
+            for (var reader : readers) if (mayConsume(reader.queue())) wait = Math.min(wait, reader.untilRetry(now));
             return wait;
         }
 

@@ -9,6 +9,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.TopologyConflictException;
 import dev.tidings.internal.broker.KnownTopology;
 import dev.tidings.internal.broker.Removal;
+import dev.tidings.internal.broker.Turns;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
@@ -47,6 +48,7 @@ final class DeclaredTopology {
     private final ExistingParts existing;
     private final Conditions conditions;
     private final LostParts lostParts;
+    private final Turns turns;
     private final Map<Topology, CompletableFuture<Void>> requests = new LinkedHashMap<>(); // guarded by this
     private final Map<TopologyPart, Place> places = new LinkedHashMap<>(); // guarded by this
 
@@ -56,11 +58,17 @@ final class DeclaredTopology {
 
     /** @param turn one permit, which the connections of a client share */
     DeclaredTopology(TopologyMode mode, ExistingParts existing, Conditions conditions, Semaphore turn) {
-        this(mode, existing, conditions, turn, new KnownTopology(Environment.system()));
+        this(mode, existing, conditions, turn, new KnownTopology(Environment.system()), new Turns());
     }
 
     DeclaredTopology(
-            TopologyMode mode, ExistingParts existing, Conditions conditions, Semaphore turn, KnownTopology known) {
+            TopologyMode mode,
+            ExistingParts existing,
+            Conditions conditions,
+            Semaphore turn,
+            KnownTopology known,
+            Turns turns) {
+        this.turns = turns;
         this.lostParts = new LostParts(known, mode);
         this.turn = turn;
         this.mode = mode;
@@ -114,12 +122,6 @@ final class DeclaredTopology {
     synchronized boolean isOrdered(String queue) {
         return places.containsKey(new TopologyPart.Queue(queue, true))
                 || places.containsKey(new ExistingParts.Queue(queue, true));
-    }
-
-    /** Returns false for an existing queue that must keep an order, until the broker has shown that it does. */
-    synchronized boolean mayConsume(String queue) {
-        var place = places.get(new ExistingParts.Queue(queue, true));
-        return place == null || place.inPlace;
     }
 
     /** Marks all parts as missing, because the connection is lost and the broker may have lost them. */
@@ -200,9 +202,9 @@ final class DeclaredTopology {
             return;
         }
         lostParts.lookFor(connection, part);
-        try (var channel = Channels.open(connection)) {
-            if (mode == TopologyMode.VERIFY) part.verify(channel);
-            else part.declare(channel);
+        try {
+            if (mode == TopologyMode.VERIFY || !(part instanceof TopologyPart.Queue queue)) ask(connection, part);
+            else if (!queue.declareOrAccept(connection) && queue.ordered()) turns.require(queue.name());
             lostParts.found(connection, part);
             inPlace(part);
         } catch (IOException | ShutdownSignalException e) {
@@ -211,6 +213,13 @@ final class DeclaredTopology {
             if (refusal != null && onlyVerified && refusal.code() == AMQP.ACCESS_REFUSED) unchecked(part, refusal);
             else if (refusal != null) refused(part, refusal, e);
             if (refusal == null || !connection.isOpen()) throw e;
+        }
+    }
+
+    private void ask(Connection connection, TopologyPart part) throws IOException, TimeoutException {
+        try (var channel = Channels.open(connection)) {
+            if (mode == TopologyMode.VERIFY) part.verify(channel);
+            else part.declare(channel);
         }
     }
 

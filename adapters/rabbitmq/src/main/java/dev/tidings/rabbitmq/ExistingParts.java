@@ -3,7 +3,6 @@ package dev.tidings.rabbitmq;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import dev.tidings.internal.text.KeyPattern;
-import dev.tidings.internal.text.QueueAdvice;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.util.List;
@@ -115,7 +114,6 @@ record ExistingParts(Set<String> queues, Set<String> exchanges) {
         @Override
         public void declare(Channel channel) throws IOException {
             verify(channel);
-            if (ordered) DeclarationProbe.requireSingleActiveConsumer(channel.getConnection(), name);
         }
 
         @Override
@@ -125,7 +123,7 @@ record ExistingParts(Set<String> queues, Set<String> exchanges) {
 
         @Override
         public boolean isOnlyVerified() {
-            return !ordered;
+            return true;
         }
 
         @Override
@@ -135,24 +133,17 @@ record ExistingParts(Set<String> queues, Set<String> exchanges) {
 
         @Override
         public String rights() {
-            return "configure permission on the queue, to check that it keeps the order";
+            return "read permission on the queue";
         }
 
         @Override
         public String remedy(int code, TopologyMode mode) {
-            return switch (code) {
-                case AMQP.NOT_FOUND -> missing("existing-queues");
-                case AMQP.PRECONDITION_FAILED ->
-                    "An ordered subscription needs a queue with x-single-active-consumer, or its instances would"
-                            + " overtake each other. Give the subscription a new queue, which Tidings declares, or"
-                            + " remove its order. " + QueueAdvice.toContinue(name);
-                default -> TopologyPart.super.remedy(code, mode);
-            };
+            return code == AMQP.NOT_FOUND ? missing("existing-queues") : TopologyPart.super.remedy(code, mode);
         }
 
         @Override
         public String declaration() {
-            return ordered ? "a queue with x-single-active-consumer" : "a queue of any type";
+            return "a queue of any type";
         }
     }
 

@@ -39,6 +39,11 @@ final class QueueReader {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
     private static final Duration LASTING = Duration.ofSeconds(5);
 
+    private static final Duration ASKS_AGAIN_AFTER = Duration.ofMillis(200);
+
+    /** The broker drops a dead connection after two heartbeats. */
+    private static final Duration OTHERS_LEAVE_WITHIN = Duration.ofMinutes(3);
+
     /** Each change of the prefetch needs a new channel, so bursts must not cause one each. */
     private static final Duration NARROWS_AFTER = Duration.ofSeconds(10);
 
@@ -61,6 +66,7 @@ final class QueueReader {
     private volatile long since; // when the current channel was opened
     private String tag = ""; // guarded by this
     private @Nullable ReaderTag shown; // guarded by this
+    private @Nullable Long waitsSince; // guarded by this
     private volatile boolean cancelled;
 
     /** @param ended called when the channel or its consumer has ended and must be replaced */
@@ -128,13 +134,15 @@ final class QueueReader {
      * Starts to read on this connection, unless it already does or must wait for its next attempt.
      *
      * @param ordered whether the queue has one active consumer
+     * @param isAlone whether it must wait until the queue has no other consumer
      * @return false if the broker says that there is no such queue
      * @throws IOException if the connection fails, but not if the broker refuses the consumer
      */
-    synchronized boolean readOn(Connection connection, boolean ordered) throws IOException {
+    synchronized boolean readOn(Connection connection, boolean ordered, boolean isAlone) throws IOException {
         if (!isMissing() || retry.waitAt(System.nanoTime()) > 0) return true;
         try {
-            if (ordered) openOrdered(connection);
+            if (isAlone && mustWait(connection)) return true;
+            if (ordered || isAlone) openOrdered(connection);
             else open(connection, Map.of(), window.size());
             conditions.resolve(about());
             return true;
@@ -150,6 +158,25 @@ final class QueueReader {
             if (!connection.isOpen()) throw e;
             return refusal.code() != AMQP.NOT_FOUND;
         }
+    }
+
+    /** An earlier consumer may hold older messages, also one of this instance whose connection the broker still keeps. */
+    private boolean mustWait(Connection connection) {
+        var depth = QueueDepths.ask(connection, List.of(queue), name -> name).get(queue);
+        long now = System.nanoTime();
+        if (depth == null || depth.consumers() == 0) {
+            waitsSince = null;
+            return false;
+        }
+        if (waitsSince == null) waitsSince = now;
+        retry.reset();
+        retry.failed(now + ASKS_AGAIN_AFTER.toNanos());
+        if (now - waitsSince > OTHERS_LEAVE_WITHIN.toNanos())
+            conditions.report(new BrokerCondition(
+                    about(),
+                    "the queue has another consumer, and the order of its messages needs a single one",
+                    "Stop the other consumer. If both must read the queue, set the subscription's ordered to none"));
+        return true;
     }
 
     /** From RabbitMQ 4.3.2 on, a classic queue refuses the argument, because it has no such timeout. */

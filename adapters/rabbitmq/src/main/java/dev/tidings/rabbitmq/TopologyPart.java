@@ -3,12 +3,14 @@ package dev.tidings.rabbitmq;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.BuiltinExchangeType;
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
 import dev.tidings.internal.text.QueueAdvice;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 
 /** One part of the topology. The broker may accept one part and refuse another. */
 sealed interface TopologyPart
@@ -25,9 +27,7 @@ sealed interface TopologyPart
      */
     Map<String, Object> QUEUE_ARGUMENTS = Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000);
 
-    /**
-     * The broker refuses to add or remove {@code x-single-active-consumer} with 406. Delete a queue to make it ordered.
-     */
+    /** The broker refuses to add or remove {@code x-single-active-consumer} with 406. */
     Map<String, Object> ORDERED_QUEUE_ARGUMENTS =
             Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000, "x-single-active-consumer", true);
 
@@ -125,6 +125,22 @@ sealed interface TopologyPart
         @Override
         public void declare(Channel channel) throws IOException {
             channel.queueDeclare(name, true, false, false, arguments());
+        }
+
+        /** Accepts an existing queue that differs only in its single active consumer. Returns whether it has one. */
+        boolean declareOrAccept(Connection connection) throws IOException, TimeoutException {
+            try (var channel = Channels.open(connection)) {
+                declare(channel);
+                return ordered;
+            } catch (IOException e) {
+                var refusal = Refusal.of(e);
+                if (refusal == null || !refusal.reason().contains("inequivalent arg 'x-single-active-consumer'"))
+                    throw e;
+            }
+            try (var another = Channels.open(connection)) {
+                new Queue(name, !ordered).declare(another);
+                return !ordered;
+            }
         }
 
         @Override

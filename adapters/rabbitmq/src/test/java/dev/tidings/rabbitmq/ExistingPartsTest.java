@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.AMQP;
-import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.ConfigurationException;
 import dev.tidings.TopologyConflictException;
@@ -17,7 +16,6 @@ import dev.tidings.spi.Topology;
 import dev.tidings.testkit.contract.broker.Names;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -158,68 +156,45 @@ class ExistingPartsTest {
 
     @ParameterizedTest
     @MethodSource("arguments")
-    void an_ordered_queue_is_used_if_it_has_a_single_active_consumer(Map<String, Object> others) throws IOException {
-        var arguments = new HashMap<>(others);
-        arguments.put(SINGLE, true);
+    void an_ordered_queue_of_any_kind_is_read_with_the_turn(Map<String, Object> arguments) throws IOException {
         declareQueue(arguments);
 
         try (var broker = started(builder().existingQueues(queue))) {
             declared(broker, names.topology().orderedQueue(queue));
+            assertThat(broker.admin().turns().areNeeded(queue)).isTrue();
+
+            broker.admin().turns().set(queue, true);
             assertDelivers(broker);
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("arguments")
-    void an_ordered_queue_is_refused_without_a_single_active_consumer(Map<String, Object> arguments)
-            throws IOException {
-        declareQueue(arguments);
-
-        try (var broker = started(builder().existingQueues(queue))) {
-            assertThatThrownBy(() -> declare(broker, Topology.empty().orderedQueue(queue)))
-                    .cause()
-                    .isInstanceOf(TopologyConflictException.class)
-                    .hasMessageContainingAll("the queue has no single active consumer", "remove its order");
-        }
-    }
-
     @Test
-    void a_queue_that_would_lose_the_order_is_not_consumed_after_a_start_without_the_broker() throws IOException {
+    void an_ordered_queue_is_not_read_without_the_turn_or_beside_another_consumer() throws IOException {
         var other = Names.fresh();
+        var third = Names.fresh();
         declareQueue(Map.of(SINGLE, false));
 
         try (var broker = builder().existingQueues(queue).build()) {
-            broker.declare(other.topology().orderedQueue(queue));
-            broker.consume(queue, 10, received::add);
+            broker.declare(other.topology().and(third.topology()).orderedQueue(queue));
+            var withoutTurn = broker.consume(queue, 10, received::add);
             broker.consume(other.queue(), 10, received::add); // begins after the first one
-            rabbit.operator().queueDeclare(other.queue(), true, false, false, TopologyPart.QUEUE_ARGUMENTS);
+            for (var each : List.of(other, third))
+                rabbit.operator().queueDeclare(each.queue(), true, false, false, TopologyPart.QUEUE_ARGUMENTS);
             broker.start();
-
             eventually().until(() -> rabbit.operator().consumerCount(other.queue()) == 1);
             assertThat(rabbit.operator().consumerCount(queue)).isZero();
-            assertThat(broker.conditions()).extracting(BrokerCondition::about).containsExactly("queue " + queue);
 
-            rabbit.operator().queueDelete(queue);
-            rabbit.operator().queueDeclare(queue, true, false, true, Map.of(SINGLE, true));
+            withoutTurn.giveBack();
+            var former = rabbit.operator().basicConsume(queue, false, (tag, message) -> {}, tag -> {});
+            broker.admin().turns().set(queue, true);
+            broker.consume(queue, 10, received::add);
+            broker.consume(third.queue(), 10, received::add);
+            eventually().until(() -> rabbit.operator().consumerCount(third.queue()) == 1);
+            assertThat(rabbit.operator().consumerCount(queue)).isOne();
+
+            rabbit.operator().basicCancel(former);
             eventually().until(() -> rabbit.operator().consumerCount(queue) == 1);
         }
-    }
-
-    @Test
-    void the_check_of_the_order_never_creates_a_queue() {
-        assertThatThrownBy(() -> DeclarationProbe.requireSingleActiveConsumer(rabbit.connection(), queue))
-                .hasMessageContaining("does not show");
-        assertThatThrownBy(() -> rabbit.operator().queueDeclarePassive(queue))
-                .cause()
-                .hasMessageContaining("NOT_FOUND");
-    }
-
-    @Test
-    void an_answer_that_the_broker_has_cut_is_no_proof_of_the_order() throws IOException {
-        declareQueue(Map.of(SINGLE, true, "x-dead-letter-exchange", "x".repeat(200)));
-
-        assertThatThrownBy(() -> DeclarationProbe.requireSingleActiveConsumer(rabbit.connection(), queue))
-                .hasMessageContaining("does not show");
     }
 
     @Test

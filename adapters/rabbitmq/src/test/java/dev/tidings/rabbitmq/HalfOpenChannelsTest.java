@@ -35,7 +35,7 @@ class HalfOpenChannelsTest {
         try (var clock = Executors.newSingleThreadScheduledExecutor()) {
             var reader = new QueueReader("a.queue", 1, delivery -> {}, () -> {}, clock, new Conditions());
 
-            assertThatThrownBy(() -> reader.readOn(connection("basicConsume"), false))
+            assertThatThrownBy(() -> reader.readOn(connection("basicConsume"), false, false))
                     .isInstanceOf(LinkageError.class);
 
             assertThat(calls).contains("basicConsume").endsWith("abort");

@@ -43,7 +43,7 @@ class QueueReaderTest {
         assertThat(reader.hasLostChannel()).isFalse();
         read(0);
 
-        assertThat(reader.readOn(rabbit.connection(), false)).isTrue();
+        assertThat(reader.readOn(rabbit.connection(), false, false)).isTrue();
 
         assertThat(rabbit.channels()).hasSize(1);
         assertThat(reader.hasLostChannel()).isFalse();
@@ -55,7 +55,7 @@ class QueueReaderTest {
         rabbit.operator().queueDeclare(queue, true, false, false, Map.of("x-single-active-consumer", true));
         for (byte i = 0; i < 10; i++) rabbit.operator().basicPublish("", queue, null, new byte[] {i});
 
-        reader.readOn(refusingTheTimeout(Connection.class, rabbit.connection()), true);
+        reader.readOn(refusingTheTimeout(Connection.class, rabbit.connection()), true, false);
 
         assertThat(conditions.lasting()).isEmpty();
         for (byte i = 0; i < 10; i++)
@@ -79,7 +79,7 @@ class QueueReaderTest {
     @Test
     void a_missing_queue_is_reported_and_tried_later() throws Exception {
 
-        assertThat(reader.readOn(rabbit.connection(), false)).isFalse();
+        assertThat(reader.readOn(rabbit.connection(), false, false)).isFalse();
 
         assertThat(conditions.lasting()).singleElement().asString().contains(queue, "as soon as the queue exists");
         assertThat(reader.untilRetry(began)).isStrictlyBetween(0L, Long.MAX_VALUE);
@@ -88,7 +88,7 @@ class QueueReaderTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_condition_ends_with_its_consumer(boolean givesBack) throws Exception {
-        reader.readOn(rabbit.connection(), false);
+        reader.readOn(rabbit.connection(), false, false);
 
         if (givesBack) reader.giveBack();
         else reader.cancel();
@@ -162,7 +162,9 @@ class QueueReaderTest {
     }
 
     private long pauseAfterAChannelOf(Duration life) throws Exception {
-        eventually().until(() -> reader.readOn(rabbit.connection(), false) && reader.untilRetry(0) == Long.MAX_VALUE);
+        eventually()
+                .until(() ->
+                        reader.readOn(rabbit.connection(), false, false) && reader.untilRetry(0) == Long.MAX_VALUE);
         var channel = rabbit.channels().getLast();
         eventually().during(life).until(channel::isOpen);
         channel.close();
@@ -174,7 +176,7 @@ class QueueReaderTest {
     private void read(int messages) throws IOException {
         rabbit.operator().queueDeclare(queue, true, false, false, Map.of());
         for (byte i = 0; i < messages; i++) rabbit.operator().basicPublish("", queue, null, new byte[] {i});
-        assertThat(reader.readOn(rabbit.connection(), false)).isTrue();
+        assertThat(reader.readOn(rabbit.connection(), false, false)).isTrue();
     }
 
     private int firstReturned() {

@@ -14,7 +14,6 @@ import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.MessageHandler;
 import dev.tidings.MessageProperties;
-import dev.tidings.Ordering;
 import dev.tidings.Place;
 import dev.tidings.PublishOptions;
 import dev.tidings.Publisher;
@@ -205,30 +204,7 @@ class ParentClassTest {
     }
 
     @Test
-    void an_ordered_queue_leaves_out_a_subclass_on_a_second_topic() {
-        var withTopics = new ForwardingBroker(applications.broker().connect()) {
-            @Override
-            public Set<Capability> capabilities() {
-                return Set.of();
-            }
-        };
-
-        applications
-                .start(each -> each.broker(withTopics)
-                        .store(InMemoryStore.create())
-                        .event(ORDER)
-                        .event(PLACED)
-                        .event(EXPRESS)
-                        .subscribe(on(OrderEvent.class).ordered(Ordering.BLOCK)))
-                .publisher()
-                .publishAll(List.of(new Express(), new Placed()));
-
-        assertSeen("parent Placed");
-        assertLeftOut(QUEUE, "express.placed", "no order between express.events and order.events");
-    }
-
-    @Test
-    void an_ordered_queue_on_two_topics_warns_and_gives_each_handler_the_subclasses_of_its_topic() {
+    void an_ordered_queue_on_two_topics_gives_each_handler_the_subclasses_of_its_topic() {
         var withTopics = new ForwardingBroker(applications.broker().connect()) {
             @Override
             public Set<Capability> capabilities() {
@@ -250,9 +226,6 @@ class ParentClassTest {
         publisher.publish(new Placed(), PublishOptions.none().exchange("late"));
 
         assertSeen("parent Placed", "late order.placed");
-        assertThat(List.copyOf(lines.list))
-                .map(ILoggingEvent::getFormattedMessage)
-                .anyMatch(line -> line.startsWith("no order between topics") && line.contains("[late, order.events]"));
     }
 
     @Test

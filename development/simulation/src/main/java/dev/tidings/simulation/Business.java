@@ -15,12 +15,13 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
 
-/** The transactions of the publishing instances. Each locks the row of its subject, as an application must for order. */
+/** The transactions of the publishing instances. They lock the row of their subject if the plan says so. */
 final class Business {
 
     private static final int LONGEST_FREEZE_MILLIS = 8_000;
 
     private final SendPlan plan;
+    private final OrderPlan order;
     private final Map<String, RowLock> locks = new HashMap<>();
     private int events;
 
@@ -34,14 +35,17 @@ final class Business {
         }
     }
 
-    Business(SendPlan plan) {
+    Business(SendPlan plan, OrderPlan order) {
+        this.order = order;
         this.plan = plan;
     }
 
     /** Runs one transaction, or two if the caller repeats its message. */
     void publish(Tidings tidings, String subject, SimulatedProcess process) {
         var event = new Happened(subject, events++);
-        var options = PublishOptions.none().subject(subject);
+        var options = routed(process.random()).subject(subject);
+        if (order.hasRoutes() && process.random().nextInt(3) == 0)
+            transact(tidings, subject, process, tx -> tx.publish(new Aside(subject)));
         if (!plan.isVaried()) {
             transact(tidings, subject, process, tx -> tx.publish(event, options));
         } else if (process.random().nextInt(6) == 0) {
@@ -57,18 +61,26 @@ final class Business {
         }
     }
 
+    private PublishOptions routed(RandomGenerator random) {
+        return PublishOptions.none().routingKey("simulation.happened." + (order.hasRoutes() ? random.nextInt(3) : 0));
+    }
+
     /** Messages without a subject keep the order of their transaction only while nothing fails (ADR 40). */
     private void publishMore(Transaction tx, Happened first, RandomGenerator random) throws SQLException {
         var savepoint = random.nextInt(5) == 0 ? tx.connection().setSavepoint() : null;
         int number = events++;
-        if (random.nextBoolean())
-            tx.publish(
-                    new Happened(first.subject(), number), PublishOptions.none().subject(first.subject()));
-        else tx.publish(new Happened("none" + (plan.isFaultless() ? first.number() : number), number));
+        // Without a subject, a joined connection chooses the lane by its identity, which no seed determines.
+        if (random.nextBoolean() || !order.locksRows())
+            tx.publish(new Happened(first.subject(), number), routed(random).subject(first.subject()));
+        else tx.publish(new Happened("none" + (plan.isFaultless() ? first.number() : number), number), routed(random));
         if (savepoint != null) tx.connection().rollback(savepoint);
     }
 
     private void transact(Tidings tidings, String subject, SimulatedProcess process, Tidings.Work work) {
+        if (!order.locksRows()) {
+            transactWithoutLock(tidings, process, work);
+            return;
+        }
         var mine = new RowLock(process);
         for (var other = locks.putIfAbsent(subject, mine); other != null; other = locks.putIfAbsent(subject, mine)) {
             var freed = new Semaphore(0);
@@ -82,6 +94,15 @@ final class Business {
             // The ledger knows whether the transaction has committed.
         }
         unlock(subject, mine);
+    }
+
+    private static void transactWithoutLock(Tidings tidings, SimulatedProcess process, Tidings.Work work) {
+        boolean joins = process.random().nextBoolean();
+        try {
+            tidings.inTransaction(tx -> work.run(joins ? tidings.join(tx.connection()) : tx));
+        } catch (TidingsException e) {
+            // The ledger knows whether the transaction has committed.
+        }
     }
 
     /** Frees the row at the commit, before the publisher hears of it. */

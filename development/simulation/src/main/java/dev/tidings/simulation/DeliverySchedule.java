@@ -15,9 +15,11 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
 import dev.tidings.internal.store.Lane;
 import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.testkit.internal.simulation.ReferenceFormat;
 import dev.tidings.testkit.internal.simulation.Service;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
+import dev.tidings.testkit.internal.simulation.SimulatedStore;
 import dev.tidings.testkit.internal.simulation.Simulation;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import dev.tidings.testkit.memory.InMemoryBroker;
@@ -47,6 +49,9 @@ final class DeliverySchedule {
     /** The backoff is at most 2 s, and a person helps after 20 s. */
     private static final Duration LONGEST_BETWEEN_TRIES = Duration.ofSeconds(25);
 
+    /** More than the slowest network needs, and less than the sweep of the store. */
+    private static final Duration LONGEST_WAKE_UP = Duration.ofSeconds(5);
+
     private static final int MOST_STEPS = 400_000;
     private static final int MOST_REPLAYS = 20;
     private static final int MOST_TRIES = 300;
@@ -66,6 +71,7 @@ final class DeliverySchedule {
     private final SchedulePlan plan;
     private final BatchPlan batches;
     private final SendPlan sends;
+    private final OrderPlan order;
     private final Traffic traffic;
     private final Business business;
     private final Simulation simulation;
@@ -80,9 +86,12 @@ final class DeliverySchedule {
     private final Map<String, Integer> tries = new HashMap<>();
     private final Map<String, Long> triedAt = new HashMap<>();
     private final Map<String, Integer> deaths = new HashMap<>();
+    private final Map<String, Long> sentAt = new HashMap<>();
+    private final Map<String, Long> beganAt = new HashMap<>(); // by queue and subject
     private final int[] published;
     private final int[] publishing; // the threads of each instance that are not done
     private boolean healed;
+    private boolean isRenamed;
 
     private record Received(String queue, String id) {}
 
@@ -107,12 +116,13 @@ final class DeliverySchedule {
     DeliverySchedule(long seed, Wiring wiring, Failovers failovers, SendPlan sends) {
         this.sends = sends;
         this.traffic = new Traffic(sends);
-        this.business = new Business(sends);
+        this.order = OrderPlan.drawn(seed, sends, failovers);
+        this.business = new Business(sends, order);
         this.failovers = failovers;
         this.seed = seed;
         this.wiring = wiring;
         var lots = new SplittableRandom(~seed);
-        this.plan = SchedulePlan.drawn(lots).fittedTo(sends);
+        this.plan = SchedulePlan.drawn(lots).fittedTo(sends).fittedTo(order);
         this.batches = BatchPlan.drawn(lots);
         this.simulation = new Simulation(seed);
         this.published = new int[plan.publishing()];
@@ -153,7 +163,17 @@ final class DeliverySchedule {
                 mishaps,
                 plan.network(),
                 wiring,
-                traffic.besides(messages -> note(messages, format)));
+                traffic.besides(new SimulatedStore.Commits() {
+                    @Override
+                    public void published(List<PendingMessage> messages) {
+                        note(messages, format);
+                    }
+
+                    @Override
+                    public void sent(OutgoingMessage message) {
+                        sentAt.putIfAbsent(String.valueOf(message.properties().messageId()), simulation.now());
+                    }
+                }));
         for (int i = 0; i < plan.consuming(); i++)
             services.add(
                     new Service(world, "b" + i, traffic.to(storeB), (builder, process) -> consume(builder, process)));
@@ -162,7 +182,8 @@ final class DeliverySchedule {
         simulation.run(this::isSubscribed, MOST_STEPS, LONGEST_CHAOS);
         services.subList(1, plan.consuming()).forEach(Service::start);
         for (int i = 0; i < plan.publishing(); i++) {
-            var service = new Service(world, "a" + i, traffic.to(storeA, sends.isRush()), publishing(i));
+            var service =
+                    new Service(world, "a" + i, traffic.to(Traffic.with(order, storeA), sends.isRush()), publishing(i));
             services.add(service);
             service.start();
         }
@@ -183,7 +204,15 @@ final class DeliverySchedule {
         for (var service : services)
             if (random.nextDouble() < plan.closing())
                 simulation.after(Duration.ofMillis(random.nextInt(3_000)), service::close);
+        if (order.renamesAfter().isPositive()) simulation.after(order.renamesAfter(), this::rename);
         supervise();
+    }
+
+    /** Rolls out a version with other names for the queues. */
+    private void rename() {
+        isRenamed = true;
+        for (var service : services.subList(0, plan.consuming()))
+            simulation.after(Duration.ofMillis(simulation.random().nextInt(3_000)), service::close);
     }
 
     /** Restarts dead instances after a while. */
@@ -229,7 +258,8 @@ final class DeliverySchedule {
             traffic.duplicate().ifPresent(id -> ledger.violated(id + " was sent twice without a fault"));
         ledger.judge(
                 plan.queues(),
-                plan.queues().stream().filter(SchedulePlan.ORDERED::equals).toList());
+                (queue, event) ->
+                        queue.equals(SchedulePlan.ORDERED) || !event.subject().startsWith("none"));
     }
 
     private boolean hasPublished(int which) {
@@ -237,7 +267,8 @@ final class DeliverySchedule {
     }
 
     private boolean isEmpty() {
-        return waiting() == 0 && plan.queues().stream().allMatch(queue -> broker.waiting(queue) == 0);
+        return waiting() == 0
+                && plan.queues().stream().allMatch(queue -> broker.waiting(queue) + broker.waiting(nameOf(queue)) == 0);
     }
 
     private long waiting() {
@@ -314,7 +345,7 @@ final class DeliverySchedule {
             @Override
             public void configure(Tidings.Builder builder, SimulatedProcess process) {
                 running = process;
-                builder.types(Happened.class).relay(RELAY.batch(batches.rows()));
+                builder.types(Happened.class, Aside.class).relay(RELAY.batch(batches.rows()));
             }
 
             @Override
@@ -350,8 +381,12 @@ final class DeliverySchedule {
     private void consume(Tidings.Builder builder, SimulatedProcess process) {
         builder.types(Handled.class).relay(RELAY);
         for (var queue : plan.queues()) {
-            var subscription =
-                    Subscription.of(queue).concurrency(plan.concurrency()).retry(BACKOFF);
+            var subscription = Subscription.of(nameOf(queue))
+                    .concurrency(plan.concurrency())
+                    .retry(BACKOFF);
+            if (isRenamed) subscription = subscription.formerly(queue);
+            // A queue whose types declare a subject begins with one reader.
+            if (!order.hasLinks()) subscription = subscription.on(Applied.class, (message, tx) -> {});
             subscription = batches.takesLists() && plan.batch() > 1
                     ? subscription.onBatch(
                             Happened.class,
@@ -365,6 +400,18 @@ final class DeliverySchedule {
         }
     }
 
+    private String nameOf(String queue) {
+        return isRenamed ? queue + ".renamed" : queue;
+    }
+
+    /** Without a fault, an event begins as soon as it has come and its predecessor is done. */
+    private void requireNoLostWakeUp(String queue, Message<Happened> message) {
+        var before = beganAt.put(queue + " " + message.data().subject(), simulation.now());
+        long free = Math.max(before == null ? 0 : before, sentAt.getOrDefault(message.id(), simulation.now()));
+        if (sends.isFaultless() && simulation.now() - free > LONGEST_WAKE_UP.toNanos())
+            ledger.violated(queue + " let " + message.data() + " sleep after its predecessor");
+    }
+
     private void handle(String queue, Message<Happened> message, Transaction tx, SimulatedProcess process) {
         int tried = tries.merge(queue + " " + message.id(), 1, Integer::sum);
         if (tried > MOST_TRIES) ledger.violated(queue + " tried " + message.data() + " " + tried + " times");
@@ -375,6 +422,7 @@ final class DeliverySchedule {
         var before = triedAt.put(queue + " " + message.id(), simulation.now());
         if (before != null && letsHandlersEnd() && simulation.now() - before > LONGEST_BETWEEN_TRIES.toNanos())
             ledger.violated(queue + " left " + message.data() + " waiting longer than its backoff");
+        requireNoLostWakeUp(queue, message);
         tx.publish(new Handled(message.data().subject(), queue, message.id()));
         if (healed) return;
         if (simulation.now() < plan.away().toNanos()) throw new IllegalStateException("no answer");
@@ -401,6 +449,7 @@ final class DeliverySchedule {
                 }
                 case Handled it when storeB.isLosing() -> lostEffects.add(new Received(it.queue(), it.cause()));
                 case Handled it -> ledger.handled(it.queue(), it.cause());
+                case Aside _ -> {}
                 default -> throw new IllegalStateException("nobody publishes " + message);
             }
         }

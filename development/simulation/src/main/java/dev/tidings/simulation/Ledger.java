@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The committed events, and the committed effects of each queue's handlers, in commit order. */
@@ -81,22 +83,22 @@ final class Ledger {
         return effects.getOrDefault(queue, Map.of());
     }
 
-    /** @param ordered queues whose handlers must get the events of a subject in order */
-    void judge(List<String> queues, List<String> ordered) {
+    /** @param isOrdered whether a queue's handlers must get this event in the order of its subject */
+    void judge(List<String> queues, BiPredicate<String, Event> isOrdered) {
         for (var queue : queues)
             for (var event : owed(queue, events))
                 if (!effectsOf(queue).containsKey(event.id())) violated(queue + " never handled " + event);
-        for (var queue : ordered) {
-            var expected = bySubject(owed(queue, events));
-            var seen = bySubject(owed(queue, effectsOf(queue)));
+        for (var queue : queues) {
+            var expected = bySubject(owed(queue, events), event -> isOrdered.test(queue, event));
+            var seen = bySubject(owed(queue, effectsOf(queue)), event -> isOrdered.test(queue, event));
             if (violation == null && !expected.equals(seen))
                 violated(queue + " handled " + seen + ", but the events were " + expected);
         }
     }
 
-    private static Map<String, List<Event>> bySubject(Iterable<Event> events) {
+    private static Map<String, List<Event>> bySubject(List<Event> events, Predicate<Event> counts) {
         var bySubject = new HashMap<String, List<Event>>();
-        for (var event : events)
+        for (var event : events.stream().filter(counts).toList())
             bySubject
                     .computeIfAbsent(event.subject(), none -> new ArrayList<>())
                     .add(event);

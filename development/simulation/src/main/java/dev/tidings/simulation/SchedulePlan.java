@@ -45,6 +45,7 @@ record SchedulePlan(
         List<String> queues,
         Network network) {
 
+    /** The queue with the default order, which all instances read. */
     static final String PLAIN = "b.plain.queue";
 
     /** The queue of the ordered subscription. */
@@ -76,6 +77,31 @@ record SchedulePlan(
     /** Returns this plan with two publishers if they share subjects, and without faults if there must be none. */
     SchedulePlan fittedTo(SendPlan sends) {
         return (sends.isRush() ? rushed() : this).withPublishersOf(sends);
+    }
+
+    /** Returns this plan with three consuming instances and longer runs of a subject, if the order's plan wants that. */
+    SchedulePlan fittedTo(OrderPlan order) {
+        return order.isCrowded()
+                ? new SchedulePlan(
+                        publishing,
+                        3,
+                        events + 3,
+                        1,
+                        oneLane,
+                        crash,
+                        outage,
+                        pause,
+                        disruptions,
+                        closing,
+                        failing,
+                        broken,
+                        killers,
+                        away,
+                        batch,
+                        concurrency,
+                        List.of(PLAIN),
+                        network)
+                : this;
     }
 
     private SchedulePlan rushed() {

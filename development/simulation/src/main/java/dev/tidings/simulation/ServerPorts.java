@@ -4,9 +4,11 @@ import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.Lane;
 import dev.tidings.internal.store.Lanes;
+import dev.tidings.internal.store.OrderRecords;
 import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.OutboxRecords;
@@ -168,6 +170,16 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
         return new Unhandled(
                 port(UnhandledMessages.class, server -> server.unhandled().messages()),
                 port(Returns.class, server -> server.unhandled().returns()));
+    }
+
+    @Override
+    public FollowerRecords followers() {
+        return port(FollowerRecords.class, StoreParts::followers);
+    }
+
+    @Override
+    public OrderRecords order() {
+        return port(OrderRecords.class, StoreParts::order);
     }
 
     @Override

@@ -49,6 +49,10 @@ final class Traffic {
         this.plan = plan;
     }
 
+    static StoreFixture with(OrderPlan order, StoreFixture database) {
+        return new Connected(order.appliedTo(database.store()), database.dataSource());
+    }
+
     Function<SimulatedProcess, StoreFixture> to(StoreFixture database) {
         return to(database, false);
     }
@@ -107,6 +111,7 @@ final class Traffic {
             @Override
             public void sent(OutgoingMessage message) {
                 sends.merge(idOf(message), 1, Integer::sum);
+                other.sent(message);
             }
         };
     }

@@ -2,6 +2,7 @@ package dev.tidings.simulation;
 
 import dev.tidings.CircuitBreaker;
 import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.Lanes;
 import dev.tidings.internal.store.OutboxRecords;
@@ -83,6 +84,12 @@ enum PlantedBug implements Wiring {
         public UnhandledMessages messages(UnhandledMessages sound) {
             return PortStub.of(
                     UnhandledMessages.class, sound, (method, real) -> method.equals("waitBehind") ? true : real.call());
+        }
+
+        @Override
+        public FollowerRecords followers(FollowerRecords sound) {
+            return PortStub.of(
+                    FollowerRecords.class, sound, (method, real) -> method.equals("store") ? false : real.call());
         }
     },
 

@@ -83,6 +83,21 @@ class SimulationTest {
         assertThat(found).as("%s within %d schedules", bug, PATIENCE).isPresent();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    @Tag("release-planted")
+    void a_planted_bug_of_the_order_is_found(PlantedOrderBug bug) {
+        var found = LongStream.range(0, PATIENCE)
+                .mapToObj(seed -> new DeliverySchedule(seed, bug).run())
+                .filter(result -> result.violation()
+                        .filter(what -> what.contains(bug.symptom()))
+                        .isPresent())
+                .findFirst();
+
+        found.ifPresent(result -> System.out.println(bug + ": " + result));
+        assertThat(found).as("%s within %d schedules", bug, PATIENCE).isPresent();
+    }
+
     private static ScheduleResult byRelays(long seed, Wiring wiring) {
         return new DeliverySchedule(seed, wiring, Failovers.NONE, SendPlan.RELAY_ONLY).run();
     }

@@ -10,6 +10,7 @@ import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.internal.broker.QueueReaders;
 import dev.tidings.internal.broker.ReaderTags;
 import dev.tidings.internal.broker.Routing;
+import dev.tidings.internal.broker.Turns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ public record BrokerAdmin(
         ReaderTags tags,
         QueueReaders readers,
         Prefetches prefetches,
+        Turns turns,
         LocalDelivery local,
         DeclaredTypes types,
         HostedService.Host host,
@@ -40,6 +42,7 @@ public record BrokerAdmin(
                 new ReaderTags(),
                 QueueReaders.UNKNOWN,
                 new Prefetches(),
+                new Turns(),
                 LocalDelivery.NEVER,
                 DeclaredTypes.IGNORED,
                 HostedService.Host.INDIFFERENT,

@@ -38,6 +38,7 @@ public final class MessageType {
             Class<?> type,
             boolean isEventClass,
             boolean declaresSubject,
+            boolean wantsOrder,
             Function<Object, @Nullable Object> subject,
             @Nullable Codec<?> codec) {}
 
@@ -158,6 +159,11 @@ public final class MessageType {
     /** Returns whether the declaration names a subject. A publisher can give a message one anyway. */
     public boolean declaresSubject() {
         return data.declaresSubject();
+    }
+
+    /** Returns whether its messages stay in the order of their subject by default. Only events do. */
+    public boolean isOrdered() {
+        return kind == Kind.EVENT && data.wantsOrder();
     }
 
     /** Returns the subject of a message with this data, or null if its type has none. */

@@ -15,6 +15,7 @@ import dev.tidings.internal.text.KeyText;
 import dev.tidings.internal.text.Placeholders;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -80,7 +81,7 @@ final class TypeDeclaration {
         return new TypeDeclaration(type, MessageType.Kind.EVENT, declared.name(), declared.version(), route)
                 .checked(
                         new MessageType.Data(
-                                type, true, declared.declaresSubject(), declared::subjectOf, declared.codec()),
+                                type, true, declared.declaresSubject(), true, declared::subjectOf, declared.codec()),
                         placeholders);
     }
 
@@ -137,6 +138,9 @@ final class TypeDeclaration {
                 record,
                 false,
                 accessor != null,
+                Arrays.stream(record.getRecordComponents())
+                        .map(each -> Marks.of(each, Subject.class))
+                        .allMatch(mark -> mark == null || mark.ordered()),
                 data -> {
                     try {
                         return accessor == null ? null : accessor.invoke(data);

@@ -116,6 +116,8 @@ final class MarkedRows {
             case "interval" -> "'7 days'";
             case "tstzmultirange" -> "multirange(tstzrange(now() - interval '1 day', null))";
             case "bool" -> "false";
+            case "date" -> "current_date";
+            case "xid8" -> "null";
             case "uuid" -> literal(UUID);
             case "timestamptz" -> column.equals("expires_at") ? LATER : "now() - interval '1 hour'";
             default -> throw new IllegalArgumentException("no value for the type " + type + " of " + column);

@@ -1,7 +1,7 @@
 package dev.tidings.spring;
 
-import static dev.tidings.fixtures.RoundTrips.fewest;
 import static dev.tidings.fixtures.RoundTrips.fewestHere;
+import static dev.tidings.fixtures.RoundTrips.fewestOfWorkers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -51,7 +51,8 @@ public class RoundTripsTest {
     @Test
     void a_lone_message_adds_a_lookup_and_a_commit_with_its_key_and_its_events() {
         application()
-                .run(context -> assertThat(fewest(QUEUE + "-", this::handleOne)).isEqualTo(3));
+                .run(context ->
+                        assertThat(fewestOfWorkers(QUEUE, this::handleOne)).isEqualTo(3));
     }
 
     private void handleOne() {

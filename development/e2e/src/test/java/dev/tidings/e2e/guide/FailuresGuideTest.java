@@ -110,7 +110,7 @@ class FailuresGuideTest {
         // end
         try (var tidings = start(subscription)) {
             for (int number = 1; number <= 30; number++) {
-                var issued = new InvoiceIssued(ada, number);
+                var issued = new InvoiceIssued(UUID.randomUUID(), number);
                 tidings.inTransaction(tx -> tx.publish(issued));
             }
 

@@ -85,11 +85,6 @@ class FirstPagesTest {
 
         @Transactional
         public void move(UUID id, String city) {
-            // A second transaction for this customer waits here for the commit of this one.
-            jdbc.sql("select id from customer where id = ? for update")
-                    .param(id)
-                    .query(UUID.class)
-                    .single();
             jdbc.sql("insert into address (customer, city) values (?, ?)")
                     .params(id, city)
                     .update();
@@ -98,7 +93,6 @@ class FirstPagesTest {
     }
     // end
 
-    // snippet: order-subscriber
     @Component
     record Labels(JdbcClient jdbc) {
 
@@ -109,7 +103,6 @@ class FirstPagesTest {
                     .update();
         }
     }
-    // end
 
     // snippet: first-handler
     @EventType("order.placed")

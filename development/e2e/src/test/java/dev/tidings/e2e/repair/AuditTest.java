@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Backoff;
+import dev.tidings.Ordering;
 import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.deadletter.UnhandledFilter;
@@ -44,6 +45,7 @@ class AuditTest {
         var mails = company.open(
                 "mails",
                 Subscription.of("mails")
+                        .ordered(Ordering.NONE)
                         .retry(Backoff.fixed(Duration.ofHours(1)).immediately(0))
                         .deadLetterOn(IllegalArgumentException.class)
                         .on(Placed.class, (message, tx) -> {

@@ -32,7 +32,7 @@ class AttemptsTest {
     private static final long UNDISTURBED = 0;
 
     @EventType("bell.pressed")
-    record BellPressed(@Subject String door, int time) {}
+    record BellPressed(@Subject(ordered = false) String door, int time) {}
 
     @EventType("door.opened")
     record DoorOpened(@Subject String door, int time) {}
@@ -101,6 +101,14 @@ class AttemptsTest {
                         .allMatch(letter -> letter.failure().detail().equals("the bell is broken"));
             });
         }
+    }
+
+    @Test
+    void a_message_that_waits_behind_a_dead_letter_is_not_lost() throws Exception {
+        run(Kind.ORDERED.with(Backoff.none()), Integer.MAX_VALUE, outcome -> {
+            assertThat(calls.keySet()).extracting(BellPressed::time).containsExactly(1, 1, 1);
+            assertThat(outcome.deadLetters()).hasSize(3);
+        });
     }
 
     @Test

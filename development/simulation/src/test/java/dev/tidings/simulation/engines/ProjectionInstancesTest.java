@@ -57,7 +57,7 @@ class ProjectionInstancesTest {
         instance.appends("before", new BellPressed("before", 1));
         instance.appends("killer", new BellPressed("killer", 2));
         instance.appends("after", new BellPressed("after", 3));
-        stage.until(() -> stage.opened().size() == 2);
+        stage.until(() -> stage.opened().size() == 2 && !parked().isEmpty());
         return instance;
     }
 

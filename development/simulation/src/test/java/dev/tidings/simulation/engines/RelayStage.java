@@ -159,6 +159,7 @@ final class RelayStage {
             this.instance = stage.start(
                     name,
                     started -> Subscription.of(Stage.QUEUE)
+                            .concurrency(1)
                             .on(BellPressed.class, (message, tx) -> received.add(message.data())),
                     builder -> builder.broker(this)
                             .relay(relay)
@@ -186,6 +187,7 @@ final class RelayStage {
                     admin.tags(),
                     admin.readers(),
                     admin.prefetches(),
+                    admin.turns(),
                     local,
                     admin.types(),
                     admin.host(),

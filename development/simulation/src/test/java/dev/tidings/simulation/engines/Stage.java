@@ -55,8 +55,9 @@ final class Stage {
     private static final int MOST_DEAD_LETTERS = 100;
     static final RelaySettings RELAY = RelaySettings.DEFAULT.poll(Duration.ofMillis(200), Duration.ofSeconds(3));
 
+    /** It has an order only in a subscription that asks for one. */
     @EventType("bell.pressed")
-    record BellPressed(@Subject String door, int time) {}
+    record BellPressed(@Subject(ordered = false) String door, int time) {}
 
     @EventType("door.opened")
     record DoorOpened(@Subject String door, int time) {}

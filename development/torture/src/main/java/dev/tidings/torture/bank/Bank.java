@@ -34,7 +34,7 @@ public record Bank(String bug, boolean hasArchive) implements Population {
     @Override
     public List<String> queues(Transport transport) {
         var queues = new ArrayList<>(Queues.all());
-        if (transport == Transport.POSTGRES) queues.addAll(List.of(Screening.UNORDERED, Screening.ORDERED));
+        if (transport == Transport.POSTGRES) queues.addAll(List.of(Screening.SCREENING, Screening.JOURNAL));
         return queues;
     }
 

@@ -46,12 +46,12 @@ public final class Consumer {
 
     private List<Subscription> subscriptions() {
         return List.of(
-                WorkerSettings.ordered(Queues.BOOKING).retry(BACKOFF).on(TransferAccepted.class, this::book),
+                WorkerSettings.subscription(Queues.BOOKING).retry(BACKOFF).on(TransferAccepted.class, this::book),
                 Subscription.of(Queues.AUDIT.queue())
                         .batched(16)
                         .retry(BACKOFF)
                         .on(TransferAccepted.class, Consumer::audit),
-                WorkerSettings.ordered(Queues.RECEIPTS).retry(BACKOFF).on(WriteReceipt.class, Consumer::receipt),
+                WorkerSettings.subscription(Queues.RECEIPTS).retry(BACKOFF).on(WriteReceipt.class, Consumer::receipt),
                 Subscription.of(Queues.REMINDERS.queue())
                         .retry(BACKOFF)
                         .on(TransferReminder.class, Consumer::remind)
@@ -82,7 +82,7 @@ public final class Consumer {
         Books.dawdle(connection);
         var entry = new Books.Entry(transfer.id(), transfer.from(), transfer.sequence(), transfer.amount());
         Books.effect(connection, Hop.BOOKED, entry, Books.nextVersion(connection, Hop.BOOKED, transfer.from()));
-        tx.send(new WriteReceipt(transfer.id(), transfer.from(), transfer.amount(), transfer.sequence()));
+        tx.publish(new WriteReceipt(transfer.id(), transfer.from(), transfer.amount(), transfer.sequence()));
         if (transfer.trouble() == Trouble.REMINDED)
             tx.publish(
                     new TransferNoted(

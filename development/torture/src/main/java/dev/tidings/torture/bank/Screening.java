@@ -15,12 +15,12 @@ import java.util.List;
  */
 final class Screening {
 
-    static final String UNORDERED = "bank.screening";
-    static final String ORDERED = "bank.journal";
+    static final String SCREENING = "bank.screening";
+    static final String JOURNAL = "bank.journal";
 
     private static final int REFERRED_EVERY = 4;
 
-    /** Only the unordered queue gets it, so it may never enter a table of the queues. */
+    /** Only the screening queue gets it, so it may never enter a table of the queues. */
     @EventType(value = "screening.referred", subscribers = EventType.Subscribers.REQUIRED)
     record Referred(String id, @Subject String from, long amount, long sequence) {}
 
@@ -28,10 +28,10 @@ final class Screening {
 
     static List<Subscription> subscriptions() {
         return List.of(
-                Subscription.of(UNORDERED)
+                Subscription.of(SCREENING)
                         .on(TransferAccepted.class, Screening::screen)
                         .on(Referred.class, (message, tx) -> pass(message.data(), tx)),
-                Subscription.of(ORDERED).ordered().on(TransferAccepted.class, Screening::journal));
+                Subscription.of(JOURNAL).on(TransferAccepted.class, Screening::journal));
     }
 
     private static void screen(Message<TransferAccepted> message, Transaction tx) throws SQLException {

@@ -49,7 +49,7 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         return new WorkerSettings(words[0], URI.create(words[1]), words[2], Integer.parseInt(words[3]));
     }
 
-    /** Returns the options of a JVM whose ordered subscriptions have this concurrency. */
+    /** Returns the options of a JVM whose bookings and receipts have this concurrency. */
     public static List<String> withConcurrency(int concurrency) {
         return List.of("-D" + CONCURRENCY + "=" + concurrency);
     }
@@ -59,8 +59,8 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         return List.of("-D" + GROUP_PROTOCOL + "=" + protocol);
     }
 
-    static Subscription ordered(BoundQueue queue) {
-        var subscription = Subscription.of(queue.queue()).ordered();
+    static Subscription subscription(BoundQueue queue) {
+        var subscription = Subscription.of(queue.queue());
         var concurrency = Integer.getInteger(CONCURRENCY);
         return concurrency == null ? subscription : subscription.concurrency(concurrency);
     }

@@ -1,16 +1,8 @@
 package dev.tidings.torture.bank;
 
-import dev.tidings.Command;
-import dev.tidings.CommandType;
+import dev.tidings.EventType;
 import dev.tidings.Subject;
 
-/** Command for the second hop. */
-@CommandType("receipt.write")
-record WriteReceipt(String id, @Subject String from, long amount, long sequence)
-        implements Command<WriteReceipt.Reply> {
-
-    /** No handler sends a reply. */
-    sealed interface Reply {}
-
-    record Written() implements Reply {}
-}
+/** Event for the second hop. Like a command, it stays in the outbox while no queue takes it. */
+@EventType(value = "receipt.write", subscribers = EventType.Subscribers.REQUIRED)
+record WriteReceipt(String id, @Subject String from, long amount, long sequence) {}

@@ -134,7 +134,7 @@ final class InboxBug {
 
     private static void remember(Transactions transactions, Inbox inbox, List<?> sought) throws Exception {
         for (var each : sought)
-            if (each instanceof Inbox.Sought(var key, var subject))
+            if (each instanceof Inbox.Sought(var key, var subject, var _))
                 transactions.call(connection -> inbox.add(connection.get(), List.of(key), Map.of()));
     }
 
@@ -142,7 +142,7 @@ final class InboxBug {
         return DefectPatch.store(store -> store.inbox(method(Inbox.class, "look", (arguments, right) -> {
                     var changed = new ArrayList<Inbox.Sought>();
                     for (var each : (List<?>) arguments[0])
-                        if (each instanceof Inbox.Sought(var key, var subject))
+                        if (each instanceof Inbox.Sought(var key, var subject, var _))
                             changed.add(new Inbox.Sought(change.apply(key), subject));
                     return right.call(changed);
                 }))

@@ -50,8 +50,8 @@ final class OutboxBug {
                     () -> DefectPatch.store(store -> store.writing(method(Outbox.class, "add", (arguments, right) -> {
                         var free = new ArrayList<PendingMessage>();
                         for (var each : (List<?>) arguments[1])
-                            if (each instanceof PendingMessage(var message, var subject, var must))
-                                free.add(new PendingMessage(message, subject, false));
+                            if (each instanceof PendingMessage(var message, var subject, var must, var linking))
+                                free.add(new PendingMessage(message, subject, false, linking));
                         return right.call(arguments[0], free);
                     })))),
             ofRelay(

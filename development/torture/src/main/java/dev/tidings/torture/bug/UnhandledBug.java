@@ -104,7 +104,7 @@ final class UnhandledBug {
                         var changed = new ArrayList<DeduplicationResult>();
                         for (var each : (List<?>) requireNonNull(right.call(arguments)))
                             changed.add(
-                                    each == DeduplicationResult.BLOCKED
+                                    each == DeduplicationResult.BLOCKED || each == DeduplicationResult.EARLY
                                             ? DeduplicationResult.UNSEEN
                                             : (DeduplicationResult) each);
                         return changed;
@@ -114,8 +114,7 @@ final class UnhandledBug {
                     "what waits behind another is not kept",
                     "H27",
                     "",
-                    () -> DefectPatch.store(store ->
-                            store.messages(method(UnhandledMessages.class, "waitBehind", (arguments, right) -> true)))),
+                    () -> trigger("insert", "new.state = 'BEHIND'")),
             SeededBug.of(
                     "lost-wake-up",
                     "whoever waits for a subject is not told that it is free",
@@ -123,28 +122,26 @@ final class UnhandledBug {
                     "",
                     () -> DefectPatch.sql(
                             "unhandled_next",
-                            "first_state = 'BEHIND'",
+                            "is_done or first.waits_until is null",
                             "false")), // the poll would repair a lost signal
             SeededBug.of(
                     "discard-releases-nothing",
                     "a discard leaves its subject blocked",
                     "H27",
                     "",
-                    () -> DefectPatch.sql("unhandled_next", "f.blocks and f.state <> 'DISCARDED'", "f.blocks")
-                            // Otherwise this function would release the next message a little later.
-                            .and(DefectPatch.sql("unhandled_promote", "before.state <> 'DISCARDED' and ", ""))),
+                    () -> DefectPatch.sql("unhandled_before", " and b.state <> 'DISCARDED'", "")),
             SeededBug.of(
                     "dead-letter-dropped",
                     "a dead letter is thrown away",
                     "H7",
                     "",
-                    () -> trigger("new.state = 'DEAD'")),
+                    () -> trigger("update", "new.state = 'DEAD'")),
             SeededBug.of(
                     "replay-dropped",
                     "a dead letter that is replayed is gone",
                     "H28",
                     "",
-                    () -> trigger("old.state = 'DEAD' and new.state = 'RETRY'")),
+                    () -> trigger("update", "old.state = 'DEAD' and new.state = 'RETRY'")),
             SeededBug.of(
                     "settled-but-not-gone",
                     "what took effect stays in retry",
@@ -174,7 +171,7 @@ final class UnhandledBug {
     private UnhandledBug() {}
 
     /** Deletes the rows for which the condition becomes true. */
-    private static DefectPatch trigger(String condition) {
+    private static DefectPatch trigger(String event, String condition) {
         return DefectPatch.sql(script -> script.replace("\ncommit;\n", """
 
             create function lose_it() returns trigger language plpgsql set search_path from current as $lose$
@@ -182,9 +179,9 @@ final class UnhandledBug {
                 delete from unhandled where id = new.id;
                 return null;
             end $lose$;
-            create trigger lose_it after update on unhandled for each row when (%s) execute function lose_it();
+            create trigger lose_it after %s on unhandled for each row when (%s) execute function lose_it();
             commit;
-            """.formatted(condition)));
+            """.formatted(event, condition)));
     }
 
     private static DefectPatch claims(UnaryOperator<Claimed> change) {

@@ -1,6 +1,7 @@
 package dev.tidings.internal.archive;
 
 import dev.tidings.BrokerStatus;
+import dev.tidings.Ordering;
 import dev.tidings.Subscription;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.store.ArchiveRecords;
@@ -43,7 +44,7 @@ public record QueueProgress(
                 .map(each -> new ArchiveRecords.Queue(
                         each.queue(),
                         evidenceOf(each),
-                        each.ordering(),
+                        each.isOrdered() ? each.ordering() : Ordering.NONE,
                         each.takesLists(),
                         progress.getOrDefault(each.queue(), Progress.UNKNOWN)))
                 .toList();

@@ -144,7 +144,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
     /** Returns the application's subscriptions and Tidings' own, with the subtypes that they inherit. */
     List<Subscription> subscriptionsWith(List<Subscription> own) {
         return Stream.concat(blueprint.application().subscriptions().stream(), own.stream())
-                .<Subscription>map(each -> Inheritance.resolve(each, types, format, broker))
+                .<Subscription>map(each -> Inheritance.resolve(each, types, format))
                 .toList();
     }
 

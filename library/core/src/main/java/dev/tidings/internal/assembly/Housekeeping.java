@@ -30,6 +30,7 @@ import dev.tidings.internal.sharing.SharedQueueWatch;
 import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.trouble.Lookout;
 import dev.tidings.internal.trouble.TroubleNotes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -191,6 +192,7 @@ final class Housekeeping {
                     "contracts",
                     new ContractAnnouncer(
                             store.announcements(), instance.source, subscriptions, contracts, format, environment));
+        housekeeper.add("links", () -> store.order().forgetLinks() ? Duration.ofMillis(100) : Duration.ofMinutes(10));
         var age = instance.blueprint.settings().retention();
         if (age != null) housekeeper.add("retention", new RetentionKeeper(store.retention(), age, housekeeper));
     }

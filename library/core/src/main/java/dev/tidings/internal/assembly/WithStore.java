@@ -75,8 +75,8 @@ final class WithStore extends Assembly {
         var notes = store.notes();
         broker.admin().host().serve(HostedQueues.of(notes, subscriptions));
         var exchanges = new AddedExchanges(notes, subscriptions);
-        var consumers =
-                new Consumers(subscriptions, partsOfConsumers(unitOfWork, exchanges), storePartsOfConsumers(sagas));
+        var consumers = new Consumers(
+                subscriptions, partsOfConsumers(unitOfWork, exchanges), storePartsOfConsumers(name, sagas));
         var projections = EventEngine.of(
                 store,
                 blueprint.application().projections(),
@@ -181,11 +181,14 @@ final class WithStore extends Assembly {
                         environment));
     }
 
-    private Consumers.StorePorts storePartsOfConsumers(@Nullable SagaEngine sagas) {
+    private Consumers.StorePorts storePartsOfConsumers(String name, @Nullable SagaEngine sagas) {
         var answers = new Horizon(store.retention(), environment).guard(store.answers());
         return new Consumers.StorePorts(
+                name,
                 memory,
                 store.unhandled(),
+                store.followers(),
+                store.order(),
                 answers,
                 store.pauses(),
                 store.recurrences(),

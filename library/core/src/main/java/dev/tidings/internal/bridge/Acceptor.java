@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
+import dev.tidings.Ordering;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.publish.BinaryHeaders;
@@ -115,11 +116,13 @@ public final class Acceptor {
     /** The outbox and Kafka keep the order only by a key, so an ordered queue must find the subject before them. */
     private @Nullable String orderOf(IncomingMessage message, QueueSubscription subscription) {
         var given = BinaryHeaders.subjectIn(message.properties());
-        if (given != null || !subscription.isOrdered()) return given;
+        if (given != null || subscription.ordering() == Ordering.NONE) return given;
         var reader = readerOf(subscription.queue());
         var type = reader.handled()
                 .types()
                 .named(String.valueOf(message.properties().type()));
+        if (!subscription.isOrdered())
+            return type != null && type.codec() == null && type.declaresSubject() ? reader.subjectOf(message) : null;
         if (type != null && type.codec() != null && type.declaresSubject())
             throw new IllegalArgumentException(
                     "Cannot accept the message for " + subscription.queue() + ": " + type.name()

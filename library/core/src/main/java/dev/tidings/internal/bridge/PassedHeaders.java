@@ -8,7 +8,7 @@ final class PassedHeaders {
 
     /** They tell of one delivery on the service's own transport. On another, they would mislead the reader. */
     private static final Pattern OF_DELIVERY =
-            Pattern.compile("CC|BCC|tidings-(copy|first-run|position|publish-number|reply|dead-letter-.*)"
+            Pattern.compile("CC|BCC|tidings-(copy|link|first-run|position|publish-number|reply|dead-letter-.*)"
                     + "|kafka-(topic|partition|offset|key|tombstone)"
                     + "|x-(death|(first|last)-death-.*|delivery-count|acquired-count|original-(exchange|routingKey))");
 

@@ -1,6 +1,7 @@
 package dev.tidings.internal.broker;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,7 +17,7 @@ public final class PrefetchWindow {
 
     private final int narrow;
     private final int wide;
-    private final boolean keepsOrder;
+    private final BooleanSupplier keepsOrder;
     private final LongSupplier nanoTime;
     private int ended;
     private long countsSince;
@@ -25,10 +26,10 @@ public final class PrefetchWindow {
 
     /** @param narrow as many as the consumer handles at a time */
     public PrefetchWindow(int narrow, int wide, LongSupplier nanoTime) {
-        this(narrow, wide, false, nanoTime);
+        this(narrow, wide, () -> false, nanoTime);
     }
 
-    PrefetchWindow(int narrow, int wide, boolean keepsOrder, LongSupplier nanoTime) {
+    PrefetchWindow(int narrow, int wide, BooleanSupplier keepsOrder, LongSupplier nanoTime) {
         this.keepsOrder = keepsOrder;
         this.narrow = narrow;
         this.wide = wide;
@@ -67,9 +68,9 @@ public final class PrefetchWindow {
         return hasBeenQuick && nanoTime.getAsLong() - quickAt < nanos;
     }
 
-    /** Returns whether the consumer has a single handler, which relies on the order of the queue. */
+    /** Returns whether the consumer relies on the order of the queue: it has a single handler, or the turn. */
     public boolean keepsOrder() {
-        return keepsOrder;
+        return keepsOrder.getAsBoolean();
     }
 
     public int narrow() {

@@ -45,6 +45,11 @@ public interface Routing {
         return true;
     }
 
+    /** Returns whether the broker may drop an unread event of this exchange, as from a compacted topic. */
+    default boolean mayDrop(String exchange) {
+        return false;
+    }
+
     /** Returns a sentence that names a further cause of a missing queue, or an empty text. */
     default String advice() {
         return "";

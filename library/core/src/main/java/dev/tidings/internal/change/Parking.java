@@ -28,7 +28,7 @@ public record Parking(UnhandledMessages messages, MessageFormat format, Limits l
     @Override
     public void accept(Delivery delivery) {
         var reader = new MessageReader(format, limits);
-        var inbound = new HeldDeliveries(reader, new WayBack.Together(), () -> {}).add(delivery);
+        var inbound = new HeldDeliveries(reader, new WayBack.Together(), () -> {}).add(delivery, 0);
         DatabaseOutage.ask(() -> {
             messages.store(inbound.unhandled(true), NO_HANDLER);
             return inbound;

@@ -105,7 +105,7 @@ final class Broadcast implements Source, FailureSink {
     }
 
     @Override
-    public Broker.Consumption consume(int prefetch, Consumer<Delivery> receiver) {
+    public Broker.Consumption consume(int prefetch, boolean isInOrder, Consumer<Delivery> receiver) {
         isConsumed = true;
         task.start();
         return broker.consumeTemporary(queue, bindings, prefetch, new TemporaryConsumer() {

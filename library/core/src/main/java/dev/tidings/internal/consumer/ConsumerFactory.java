@@ -19,12 +19,15 @@ import dev.tidings.internal.consumer.failure.StoreFailureSink;
 import dev.tidings.internal.consumer.intake.BareMessages;
 import dev.tidings.internal.consumer.intake.CodedBodies;
 import dev.tidings.internal.consumer.intake.Deduplication;
+import dev.tidings.internal.consumer.intake.Followers;
 import dev.tidings.internal.consumer.intake.ForeignRecords;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.PeerSubjects;
 import dev.tidings.internal.consumer.intake.Postponement;
+import dev.tidings.internal.consumer.intake.Predecessors;
+import dev.tidings.internal.consumer.intake.QueueOrder;
 import dev.tidings.internal.consumer.intake.RawMessages;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.intake.StoredCopies;
@@ -99,11 +102,12 @@ final class ConsumerFactory {
         readers.put(queue, reader);
 
         var waiting = new FairQueue<InboundMessage>(
-                each -> each.claim() != null, subscription.concurrency(), environment::nanoTime);
+                ConsumerFactory::isRetry, subscription.concurrency(), environment::nanoTime);
         var setup = store == null || subscription.isBroadcast()
                 ? withoutStore(subscription, gates)
                 : withStore(subscription, store, reader, waiting, gates);
         var kind = setup.kind();
+        var order = setup.copies() instanceof UnhandledCopies stored ? stored.order() : QueueOrder.NONE;
         var pipeline = pipelineOf(subscription, handled, kind.deduplication());
         var processor = new MessageProcessor(
                 gates,
@@ -118,8 +122,25 @@ final class ConsumerFactory {
                 subscription,
                 parts.broker(),
                 new QueueConsumer.Parts(
-                        setup.source(), setup.copies(), reader, waiting, kind, gates, batches, processor),
+                        setup.source(),
+                        setup.copies(),
+                        reader,
+                        waiting,
+                        kind,
+                        gates,
+                        batches,
+                        processor,
+                        new QueueConsumer.OrderParts(
+                                order,
+                                new QueueTurn(queue, order, parts.broker(), environment),
+                                setup.copies() instanceof UnhandledCopies stored ? stored.followers() : null)),
                 environment);
+    }
+
+    /** A follower has not failed, so it shares the places of fresh messages. */
+    private static boolean isRetry(InboundMessage message) {
+        var claim = message.claim();
+        return claim != null && !claim.isFollower();
     }
 
     /** Each message is handled at least once, and alone. A broadcast has no dead letters. */
@@ -145,7 +166,14 @@ final class ConsumerFactory {
         var unhandled = store.unhandled();
         var returns = new ReturnReader(subscription, unhandled.returns(), reader, gates, parts.environment());
         returnReaders.add(returns);
-        var copies = new UnhandledCopies(subscription.ordering(), unhandled, returns, parts.unitOfWork());
+        var predecessors = subscription.followsLinks()
+                ? new Predecessors(
+                        subscription, store.order(), parts.broker().admin().routing())
+                : null;
+        var order =
+                new QueueOrder(subscription.ordering(), subscription.isOrdered(), subscription.types(), predecessors);
+        var followers = new Followers(order, store.followers(), returns, gates.stopping(), parts.environment());
+        var copies = new UnhandledCopies(order, unhandled, returns, followers, parts.unitOfWork());
         boolean looksAhead = subscription.batch() == 1 && !subscription.isOrdered();
         Deduplication usual = subscription.isOnce()
                 ? new IdempotentReceiver(
@@ -158,8 +186,7 @@ final class ConsumerFactory {
         var kind = subscription.isOwn()
                 ? store.ownKinds().apply(subscription.queue(), usual)
                 : new QueueKind(usual, QueueKind.Rules.USUAL);
-        var sink = new StoreFailureSink(
-                unhandled.messages(), returns, sinkAtBroker(subscription), subscription.isBlocking());
+        var sink = new StoreFailureSink(unhandled.messages(), returns, sinkAtBroker(subscription), order);
         return new Setup(
                 inletOf(subscription),
                 kind,

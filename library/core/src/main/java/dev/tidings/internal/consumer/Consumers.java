@@ -20,6 +20,8 @@ import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.store.Answers;
 import dev.tidings.internal.store.Claimed;
 import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.FollowerRecords;
+import dev.tidings.internal.store.OrderRecords;
 import dev.tidings.internal.store.Recurrences;
 import dev.tidings.internal.store.Unhandled;
 import dev.tidings.internal.subscription.ExchangePast;
@@ -39,6 +41,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +59,9 @@ public final class Consumers {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
+    /** After this time, the turns are left to their leases. */
+    private static final Duration RELEASES_WITHIN = Duration.ofSeconds(1);
+
     private final Environment environment;
     private final List<QueueSubscription> subscriptions;
     private final List<QueueConsumer> consumers;
@@ -66,6 +72,7 @@ public final class Consumers {
     private final ConnectionLimiter limiter;
     private final @Nullable StorePorts store;
     private final @Nullable PauseWatch pauses;
+    private final @Nullable OrderWatch orders;
 
     /** Parts that all consumers share. */
     public record Parts(
@@ -88,8 +95,11 @@ public final class Consumers {
      * @param ownKinds takes the name and the usual deduplication of a queue that Tidings has declared for itself
      */
     public record StorePorts(
+            String instance,
             InboxMemory memory,
             Unhandled unhandled,
+            FollowerRecords followers,
+            OrderRecords order,
             Answers answers,
             Pauses pauses,
             Recurrences recurrences,
@@ -113,6 +123,7 @@ public final class Consumers {
         this.peerSubjects = factory.peerSubjects;
         this.store = store;
         this.pauses = store == null ? null : new PauseWatch(store.pauses(), consumers, parts.watch(), environment);
+        this.orders = store == null ? null : new OrderWatch(consumers, store, parts.broker(), environment);
         if (pauses != null) limiter.watch(pauses::isUnanswered);
     }
 
@@ -133,7 +144,6 @@ public final class Consumers {
         }
         subscription.rules().requireBatchesAreWanted();
 
-        warnOfSeveralSources(subscription, parts.broker());
         warnOfMissingSubjects(subscription);
     }
 
@@ -182,17 +192,6 @@ public final class Consumers {
                     types);
     }
 
-    private static void warnOfSeveralSources(QueueSubscription subscription, Broker broker) {
-        var sources = subscription.sourcesWithoutOrder(broker);
-        if (sources.size() > 1)
-            log.warn(
-                    "no order between topics, queue={} topics={}; each subject is in order only within its topic."
-                            + " A failed message holds up its subject in all of them, so a retry cannot wait for a message"
-                            + " of another topic",
-                    subscription.queue(),
-                    sources);
-    }
-
     /** Returns each queue, its dead letter queue and a binding for each type. Of a broadcast, only the exchanges last. */
     public Topology topology() {
         var topology = Topology.empty();
@@ -228,6 +227,7 @@ public final class Consumers {
 
     public void found(DueWork.Found work) {
         for (var reader : retries) reader.found(work);
+        if (orders != null) orders.found(work);
     }
 
     public List<ConsumerState> states() {
@@ -236,7 +236,10 @@ public final class Consumers {
 
     /** Begins to fetch messages. Idempotent; does nothing after {@link #close}. */
     public void start() {
-        if (pauses != null && !consumers.isEmpty()) pauses.start();
+        if (pauses != null && orders != null && !consumers.isEmpty()) {
+            pauses.start();
+            orders.start(pauses.hasLooked());
+        }
         consumers.forEach(QueueConsumer::start);
     }
 
@@ -255,6 +258,7 @@ public final class Consumers {
         steps.add(() -> giveBack(unbegun, givenBack));
         for (var consumer : consumers) steps.add(() -> consumer.awaitHandlers(until(deadline)));
         steps.add(() -> await(givenBack, deadline));
+        if (orders != null) steps.add(() -> orders.close(Collections.min(List.of(until(deadline), RELEASES_WITHIN))));
         if (pauses != null) steps.add(pauses::close);
         AllSteps.run(steps);
     }

@@ -1,11 +1,13 @@
 package dev.tidings.internal.consumer;
 
+import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker.State;
 import dev.tidings.Subscription;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.consumer.HandOver.Obstacles;
 import dev.tidings.internal.consumer.HandOver.Phase;
+import dev.tidings.internal.consumer.QueueTurn.Reading;
 import dev.tidings.internal.consumer.concurrency.Gates;
 import dev.tidings.internal.consumer.intake.HeldDeliveries;
 import dev.tidings.internal.consumer.intake.InboundMessage;
@@ -18,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,18 +41,26 @@ final class Fetching {
     /** A breaker may become half open without telling. */
     private static final Duration BREAKER_POLL = Duration.ofSeconds(1);
 
+    /** After this time without the broker, another instance may have the turn. */
+    private static final Duration LONGEST_CUT = Duration.ofSeconds(5);
+
     private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
 
     private final QueueSubscription subscription;
     private final QueueConsumer.Parts parts;
     private final Gates gates;
+    private final QueueTurn turn;
+    private final Broker broker;
     private final Consumer<InboundMessage> receiver;
     private final Environment environment;
     private final BackgroundTask task;
     private final ReentrantLock lock = new ReentrantLock(); // guards the fields below that are not volatile
     private volatile boolean isDatabaseSilent;
     private boolean awaitsDatabase;
-    private final HandOver handOver;
+    private volatile HandOver handOver; // any thread may ask for its deliveries
+    private Reading reading;
+    private long leavingSince;
+    private @Nullable Long cutOffSince;
     private long stoppedAt;
 
     Fetching(
@@ -66,15 +76,32 @@ final class Fetching {
         this.environment = environment;
         this.task = BackgroundTask.of(
                 subscription.queue() + "-fetching", environment, new FailurePauses(SOON, BREAKER_POLL), this::adjust);
-        Function<WayBack, HeldDeliveries> holders = way -> new HeldDeliveries(parts.reader(), way, task::wake);
+        this.turn = parts.ordering().turn();
+        this.broker = broker;
+        this.reading = subscription.isOrdered() ? Reading.BY_BROKER : Reading.SHARED;
+        this.handOver = handOverFor(reading);
+        this.stoppedAt = environment.nanoTime();
+        gates.breaker().onChange(task::wake);
+        turn.onChange(task::wake);
+    }
+
+    private HandOver handOverFor(Reading wanted) {
+        return isInOrder(wanted) ? orderedHandOver() : new SingleHandOver(subscription, canPostpone(), this::holder);
+    }
+
+    private static boolean isInOrder(Reading reading) {
+        return reading == Reading.IN_TURN || reading == Reading.BY_BROKER;
+    }
+
+    private OrderedHandOver orderedHandOver() {
         WayBack inOrder = broker.capabilities().contains(Broker.Capability.SHARED_MESSAGES)
                 ? new WayBack.Together()
                 : new WayBack.WithPartition();
-        this.handOver = subscription.isOrdered()
-                ? new OrderedHandOver(canPostpone(), () -> holders.apply(inOrder), environment)
-                : new SingleHandOver(subscription, canPostpone(), holders);
-        this.stoppedAt = environment.nanoTime();
-        gates.breaker().onChange(task::wake);
+        return new OrderedHandOver(subscription, canPostpone(), () -> holder(inOrder), environment);
+    }
+
+    private HeldDeliveries holder(WayBack way) {
+        return new HeldDeliveries(parts.reader(), way, task::wake);
     }
 
     /** Begins to consume before it returns, if the gates are open. */
@@ -110,15 +137,90 @@ final class Fetching {
             var breaker = breakerState();
             awaitsDatabase = isDatabaseSilent && (awaitsDatabase || needsDatabase());
             var obstacles = new Obstacles(gates.pause().isPaused(), breaker, awaitsDatabase);
+            if (!followTurn()) return SOON;
             giveWayTo(obstacles);
-            if (handOver.phase() == Phase.IDLE && !obstacles.any()) {
+            turn.want(handOver.phase() != Phase.IDLE || !(obstacles.any() || isCutOff()));
+            if (handOver.phase() == Phase.IDLE && !obstacles.any() && reading != Reading.NONE) {
                 if (!hasRoom()
                         || (breaker == State.HALF_OPEN && hasProbe())
                         || !parts.kind().deduplication().isReady()) return SOON;
                 consume();
             }
             if (handOver.phase() == Phase.RECALLING) return SOON;
-            return subscription.circuitBreaker() == null ? UNTIL_WOKEN : BREAKER_POLL;
+            boolean isLeased = turn.isOfStore() && reading != Reading.SHARED;
+            return subscription.circuitBreaker() == null && !isLeased ? UNTIL_WOKEN : BREAKER_POLL;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Makes the way of reading fit the turn. Returns false while the deliveries of the former way are leaving. */
+    private boolean followTurn() {
+        var wanted = turn.reading();
+        if (turn.isOfStore() && wanted != Reading.SHARED && isCutOff()) wanted = Reading.NONE;
+        var held = handOver.held();
+        if (!held.areLeaving()) {
+            if (continuesAs(wanted)) return true;
+            held.leave();
+            leavingSince = environment.nanoTime();
+        }
+        if (held.count() > 0 && environment.nanoTime() - leavingSince < OrderedHandOver.LONGEST_RECALL.toNanos())
+            return false;
+        handOver.giveBack();
+        turn.takeMisfit();
+        handOver = handOverFor(wanted);
+        readAs(wanted);
+        return true;
+    }
+
+    /** A trial goes on without a break, whichever way it ends. */
+    private boolean continuesAs(Reading wanted) {
+        if (turn.takeMisfit()) return false;
+        if (reading == wanted) return wanted != Reading.IN_TURN || handOver.phase() == Phase.IDLE || turn.readsAlone();
+        if (reading != Reading.ON_TRIAL) return false;
+        if (wanted == Reading.IN_TURN
+                && turn.readsAlone()
+                && handOver instanceof SingleHandOver trial
+                && trial.phase() == Phase.CONSUMING) {
+            var ordered = orderedHandOver();
+            ordered.continueWith(trial);
+            handOver = ordered;
+        } else if (wanted != Reading.SHARED) {
+            return false;
+        }
+        readAs(wanted);
+        return true;
+    }
+
+    private void readAs(Reading wanted) {
+        if (wanted == Reading.IN_TURN && !subscription.isOrdered())
+            log.info(
+                    "events without a link need one reader, queue={}; this instance has the turn",
+                    subscription.queue());
+        reading = wanted;
+        broker.admin().turns().set(subscription.queue(), wanted == Reading.IN_TURN);
+    }
+
+    private boolean isCutOff() {
+        long now = environment.nanoTime();
+        if (!turn.isOfStore() || !(broker.status() instanceof BrokerStatus.Disconnected)) cutOffSince = null;
+        else if (cutOffSince == null) cutOffSince = now;
+        return cutOffSince != null && now - cutOffSince > LONGEST_CUT.toNanos();
+    }
+
+    /** Returns how many deliveries this consumer has not finished. */
+    int held() {
+        return handOver.held().count();
+    }
+
+    int prefetch() {
+        return handOver.prefetch();
+    }
+
+    boolean isConsuming() {
+        lock.lock();
+        try {
+            return handOver.phase() == Phase.CONSUMING;
         } finally {
             lock.unlock();
         }
@@ -169,8 +271,9 @@ final class Fetching {
 
     private void consume() {
         var deliveries = handOver.held();
-        Consumer<Delivery> holding = delivery -> receiver.accept(deliveries.add(delivery));
-        handOver.began(parts.source().consume(handOver.prefetch(), holding));
+        Consumer<Delivery> holding = delivery -> receiver.accept(deliveries.add(delivery, environment.nanoTime()));
+        turn.began(reading);
+        handOver.began(parts.source().consume(handOver.prefetch(), isInOrder(reading), holding));
     }
 
     /**
@@ -189,11 +292,20 @@ final class Fetching {
     void stop() {
         task.stop();
         parts.source().stop();
-        locked(handOver::stopBegan);
+        locked(() -> {
+            var wanted = turn.reading();
+            // Events without a link must return together.
+            if (wanted == Reading.IN_TURN && !continuesAs(wanted))
+                handOver.held().leave();
+            if (!handOver.held().areLeaving()) handOver.stopBegan();
+        });
     }
 
     void handlersEnded() {
-        locked(handOver::handlersEnded);
+        locked(() -> {
+            if (handOver.held().areLeaving()) handOver.giveBack();
+            else handOver.handlersEnded();
+        });
     }
 
     private void locked(Runnable step) {

@@ -41,6 +41,9 @@ sealed interface HandOver permits SingleHandOver, OrderedHandOver {
     /** Recalls the deliveries and ends the consumption, as far as the obstacles require it. */
     void adjust(Obstacles obstacles);
 
+    /** Returns all unsettled deliveries together, and ends the consumption. */
+    void giveBack();
+
     /** Reports that the consumer stops for good. Its handlers may still run. */
     default void stopBegan() {}
 

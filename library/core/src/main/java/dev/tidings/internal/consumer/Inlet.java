@@ -48,8 +48,8 @@ public final class Inlet implements Source {
     }
 
     @Override
-    public Broker.Consumption consume(int prefetch, Consumer<Delivery> receiver) {
-        var next = new Tap(prefetch, receiver);
+    public Broker.Consumption consume(int prefetch, boolean isInOrder, Consumer<Delivery> receiver) {
+        var next = new Tap(prefetch, isInOrder, receiver);
         locked(() -> {
             if (!isHeld) next.connect();
             tap = next;
@@ -69,18 +69,26 @@ public final class Inlet implements Source {
     /** One consumption, as the consumer sees it. */
     public final class Tap implements Broker.Consumption {
         private final int prefetch;
+        private final boolean isInOrder;
         private final Consumer<Delivery> receiver;
         private Broker.@Nullable Consumption ofQueue; // guarded by lock
         private volatile boolean isClosed;
         private volatile boolean isGivenBack;
 
-        private Tap(int prefetch, Consumer<Delivery> receiver) {
+        private Tap(int prefetch, boolean isInOrder, Consumer<Delivery> receiver) {
+            this.isInOrder = isInOrder;
             this.prefetch = prefetch;
             this.receiver = receiver;
         }
 
         private void connect() {
-            if (!isOrdered()) broker.admin().prefetches().announce(subscription.queue(), subscription.concurrency());
+            var admin = broker.admin();
+            if (!isInOrder)
+                admin.prefetches()
+                        .announce(
+                                subscription.queue(),
+                                () -> subscription.concurrency() == 1
+                                        || admin.turns().isTaken(subscription.queue()));
             ofQueue = broker.consume(subscription.queue(), prefetch, receiver);
         }
 
@@ -89,7 +97,7 @@ public final class Inlet implements Source {
         }
 
         public boolean isOrdered() {
-            return subscription.isOrdered();
+            return isInOrder;
         }
 
         public boolean isClosed() {

@@ -4,6 +4,7 @@ import dev.tidings.CircuitBreaker.State;
 import dev.tidings.internal.consumer.HandOver.Obstacles;
 import dev.tidings.internal.consumer.HandOver.Phase;
 import dev.tidings.internal.consumer.intake.HeldDeliveries;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
@@ -11,20 +12,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For an ordered queue: gives all deliveries back at once, when the store has them or cannot take them. It never
+ * For a queue with one reader: gives all deliveries back at once, when the store has them or cannot take them. It never
  * cancels, because the next consumer would get later messages while earlier ones are still here.
  */
 final class OrderedHandOver implements HandOver {
     /**
-     * The prefetch of every ordered queue. RabbitMQ puts returned messages behind earlier returned ones. A consumer
+     * The prefetch of every queue that asks for an order. RabbitMQ puts returned messages behind earlier returned ones. A consumer
      * with a smaller prefetch would take some of them, and return those behind the rest. Do not change the number:
      * instances of different releases share a queue.
      */
     private static final int PREFETCH = 64;
 
     /** How long the deliveries may take to leave. A running handler can hold them up. */
-    private static final Duration LONGEST_RECALL = Duration.ofSeconds(30);
+    static final Duration LONGEST_RECALL = Duration.ofSeconds(30);
 
+    private final int prefetch;
     private final boolean canPostpone;
     private final Supplier<HeldDeliveries> holders;
     private final Environment environment;
@@ -33,7 +35,13 @@ final class OrderedHandOver implements HandOver {
     private long recalledAt;
 
     /** @param canPostpone if false, deliveries wait here for a circuit breaker */
-    OrderedHandOver(boolean canPostpone, Supplier<HeldDeliveries> holders, Environment environment) {
+    OrderedHandOver(
+            QueueSubscription subscription,
+            boolean canPostpone,
+            Supplier<HeldDeliveries> holders,
+            Environment environment) {
+        this.prefetch =
+                subscription.isOrdered() ? PREFETCH : Math.max(PREFETCH, SingleHandOver.prefetchOf(subscription));
         this.canPostpone = canPostpone;
         this.holders = holders;
         this.environment = environment;
@@ -48,7 +56,7 @@ final class OrderedHandOver implements HandOver {
 
     @Override
     public int prefetch() {
-        return PREFETCH;
+        return prefetch;
     }
 
     @Override
@@ -59,6 +67,30 @@ final class OrderedHandOver implements HandOver {
     @Override
     public void began(Broker.Consumption consumption) {
         this.consumption = consumption;
+    }
+
+    /** Continues a running consumption, with its deliveries. */
+    void continueWith(SingleHandOver trial) {
+        trial.held().wayBack(held.wayBack());
+        held = trial.held();
+        consumption = new Broker.Consumption() {
+            @Override
+            public void close() {
+                giveBack();
+            }
+
+            @Override
+            public void giveBack() {
+                trial.giveBack();
+            }
+        };
+    }
+
+    @Override
+    public void giveBack() {
+        var running = consumption;
+        consumption = null;
+        if (running != null) running.giveBack();
     }
 
     @Override

@@ -40,8 +40,8 @@ final class PauseWatch {
     private final Environment environment;
     private final BackgroundTask task;
     private final CountDownLatch firstLook = new CountDownLatch(1);
-    private boolean hasLooked; // for the task only, as the following
-    private boolean isOutage;
+    private boolean isOutage; // for the task only
+    private volatile boolean hasLooked;
     private volatile long answeredAt; // any thread may read it
 
     /** @param consumers paused until the first look, so that a restart does not end a pause */
@@ -63,6 +63,10 @@ final class PauseWatch {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    boolean hasLooked() {
+        return hasLooked;
     }
 
     void close() {

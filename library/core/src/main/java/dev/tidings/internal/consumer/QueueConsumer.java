@@ -6,14 +6,17 @@ import dev.tidings.internal.background.FaultLog;
 import dev.tidings.internal.consumer.concurrency.FairQueue;
 import dev.tidings.internal.consumer.concurrency.Gates;
 import dev.tidings.internal.consumer.concurrency.Workers;
+import dev.tidings.internal.consumer.intake.Followers;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.Postponement;
+import dev.tidings.internal.consumer.intake.QueueOrder;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.intake.StoredCopies;
 import dev.tidings.internal.consumer.pipeline.BatchRunner;
 import dev.tidings.internal.consumer.pipeline.DeliveryOrder;
 import dev.tidings.internal.consumer.pipeline.QueueKind;
+import dev.tidings.internal.consumer.pipeline.SubjectLines;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HeldMessage;
 import dev.tidings.internal.monitoring.LastEmpty;
@@ -26,6 +29,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +62,12 @@ final class QueueConsumer {
             QueueKind kind,
             Gates gates,
             BatchRunner batches,
-            MessageProcessor processor) {}
+            MessageProcessor processor,
+            OrderParts ordering) {}
+
+    /** @param followers null without a store */
+    record OrderParts(
+            QueueOrder order, QueueTurn turn, @Nullable Followers followers) {}
 
     QueueConsumer(QueueSubscription subscription, Broker broker, Parts parts, Environment environment) {
         this.subscription = subscription;
@@ -68,7 +78,16 @@ final class QueueConsumer {
                 parts.waiting(),
                 parts.batches().canShare() ? this::handleWithOthers : this::handleInTurn,
                 environment);
-        this.order = parts.kind().rules().orderOf(subscription.isOrdered(), workers::submit, environment);
+        this.order = parts.kind()
+                .rules()
+                .orderOf(new SubjectLines.Parts(
+                        subscription.queue(),
+                        parts.ordering().order(),
+                        parts.kind().deduplication(),
+                        workers::submit,
+                        this::starves,
+                        this::movedToStore,
+                        environment));
         this.fetching = new Fetching(subscription, broker, parts, this::receive, environment);
     }
 
@@ -79,6 +98,56 @@ final class QueueConsumer {
         int busy = isShut ? 0 : workers.busy(); // the threads only wait then
         return new ConsumerState(
                 subscription.queue(), busy, state, subscription.ageBudget(), held(), lastEmpty, isShut);
+    }
+
+    OrderParts ordering() {
+        return parts.ordering();
+    }
+
+    boolean isReading() {
+        return !parts.gates().areShut() && fetching.isConsuming();
+    }
+
+    /** Returns for how long the oldest delivery has been here. */
+    Duration longestHeld() {
+        long now = environment.nanoTime();
+        long longest = 0;
+        for (var each : workers.unfinished()) {
+            var cameAt = each.cameAt();
+            if (cameAt != null) longest = Math.max(longest, now - cameAt);
+        }
+        return Duration.ofNanos(longest);
+    }
+
+    /** Returns the exchanges whose events may have a subject. */
+    Set<String> doubtedExchanges() {
+        var exchanges = new TreeSet<String>();
+        var handled = parts.reader().handled();
+        for (var type : handled.types().all())
+            if (type.isOrdered()
+                    && (type.declaresSubject() || subscription.bareRules().subject() != null))
+                exchanges.addAll(handled.exchangesOf(type));
+        for (var each : subscription.patterns()) exchanges.add(each.exchange());
+        return exchanges;
+    }
+
+    private boolean starves() {
+        var followers = parts.ordering().followers();
+        return workers.busy() < subscription.concurrency()
+                && fetching.held() >= fetching.prefetch() / 4
+                && !parts.gates().areShut()
+                && followers != null
+                && !followers.isCrowded();
+    }
+
+    private void movedToStore(InboundMessage delivery) {
+        delivery.ended();
+        lookForFollowers(delivery);
+    }
+
+    private void lookForFollowers(InboundMessage ended) {
+        var followers = parts.ordering().followers();
+        if (followers != null) followers.ended(ended);
     }
 
     private List<HeldMessage> held() {
@@ -104,7 +173,7 @@ final class QueueConsumer {
         return new ReturnReader.Receiver() {
             @Override
             public void submit(InboundMessage message) {
-                workers.submit(message);
+                if (!order.submitStored(message)) workers.submit(message);
             }
 
             @Override
@@ -182,7 +251,9 @@ final class QueueConsumer {
     }
 
     private void leave(Collection<Claimed> unbegun) {
-        for (var message : workers.drainWaiting()) {
+        var waiting = new ArrayList<>(workers.drainWaiting());
+        waiting.addAll(order.drain());
+        for (var message : waiting) {
             var claim = message.claim();
             if (claim == null) {
                 order.left(message);
@@ -211,16 +282,23 @@ final class QueueConsumer {
             Thread.currentThread().interrupt();
         }
         fetching.handlersEnded();
+        var followers = parts.ordering().followers();
+        if (followers != null) followers.stop();
     }
 
     private void receive(InboundMessage message) {
         if (!message.redelivered()) message.publishedAfter(lastEmpty.time());
-        if (isStopping()) message.giveBack();
-        else order.submit(message);
+        if (isStopping()) {
+            message.giveBack();
+            return;
+        }
+        parts.ordering().turn().arrived(message, fetching.held() >= subscription.concurrency());
+        order.submit(message);
     }
 
     /** During a stop, the message may have gone back to the broker, so nothing may follow it. */
     private void passTurn(InboundMessage message) {
+        lookForFollowers(message);
         if (isStopping()) order.left(message);
         else order.ended(message);
     }
@@ -242,7 +320,7 @@ final class QueueConsumer {
             return;
         }
         try {
-            parts.processor().process(message);
+            if (parts.ordering().turn().admits(message)) parts.processor().process(message);
         } finally {
             message.ended();
         }
@@ -268,7 +346,8 @@ final class QueueConsumer {
         var gates = parts.gates();
         if (first.claim() == null && gates.pause().pass()) messages.addAll(workers.takeFresh(largestBatch() - 1));
         var left = new LinkedHashSet<>(messages);
-        for (var group : batches.groupsOf(messages)) {
+        for (var group : batches.groupsOf(
+                messages.stream().filter(parts.ordering().turn()::admits).toList())) {
             if (!gates.rate().pass(group.size()) || !mayBegin()) break;
             for (var handled : gates.isolation().amongOthers(() -> batches.run(group, this::mayBegin)))
                 if (isSettled(handled)) left.remove(handled);

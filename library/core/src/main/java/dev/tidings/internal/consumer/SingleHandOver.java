@@ -5,11 +5,12 @@ import dev.tidings.internal.consumer.intake.HeldDeliveries;
 import dev.tidings.internal.consumer.intake.WayBack;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** For a queue without an order: cancels the consumption at once, and then lets each delivery go by itself. */
+/** For a queue that all instances read: cancels the consumption at once, and then lets each delivery go by itself. */
 final class SingleHandOver implements HandOver {
     private static final int LARGEST_PREFETCH = 65_535;
 
@@ -18,6 +19,9 @@ final class SingleHandOver implements HandOver {
     private final WayBack.Singly wayBack = new WayBack.Singly();
     private final HeldDeliveries held;
     private Broker.@Nullable Consumption consumption;
+
+    /** The consumptions that may have unsettled deliveries, also cancelled ones. */
+    private final List<Broker.Consumption> begun = new ArrayList<>();
 
     SingleHandOver(QueueSubscription subscription, boolean canPostpone, Function<WayBack, HeldDeliveries> holders) {
         this.subscription = subscription;
@@ -33,6 +37,10 @@ final class SingleHandOver implements HandOver {
     /** Twice the concurrency, so that the next message is here when a handler ends. */
     @Override
     public int prefetch() {
+        return prefetchOf(subscription);
+    }
+
+    static int prefetchOf(QueueSubscription subscription) {
         return Math.min(2 * subscription.concurrency() * subscription.batch(), LARGEST_PREFETCH);
     }
 
@@ -44,6 +52,14 @@ final class SingleHandOver implements HandOver {
     @Override
     public void began(Broker.Consumption consumption) {
         this.consumption = consumption;
+        if (held.count() == 0) begun.clear();
+        begun.add(consumption);
+    }
+
+    @Override
+    public void giveBack() {
+        consumption = null;
+        begun.forEach(Broker.Consumption::giveBack);
     }
 
     /** Cancels first, so that the acks of postponed messages bring no new ones. */

@@ -7,7 +7,8 @@ import java.util.function.Consumer;
 /** The queue of the broker from which a consumer gets its deliveries. */
 sealed interface Source permits Inlet, Broadcast {
 
-    Broker.Consumption consume(int prefetch, Consumer<Delivery> receiver);
+    /** @param isInOrder whether the consumer relies on the order of the queue from the beginning */
+    Broker.Consumption consume(int prefetch, boolean isInOrder, Consumer<Delivery> receiver);
 
     /** Waits for a queue that the first consumption creates. */
     default void awaitQueue() {}

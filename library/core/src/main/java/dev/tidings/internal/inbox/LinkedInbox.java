@@ -96,6 +96,28 @@ public final class LinkedInbox implements Inbox {
     /** Only an effect counts for all queues. The stored messages of each are its own. */
     @Override
     public List<DeduplicationResult> look(List<Sought> messages) throws SQLException {
+        if (messages.stream().allMatch(each -> each.predecessor() == null)) return lookInFamilies(messages);
+        var all = new ArrayList<>(messages);
+        for (var each : messages) if (each.predecessor() != null) all.add(Sought.of(each.predecessor()));
+        var answers = lookInFamilies(all);
+        var results = new ArrayList<>(answers.subList(0, messages.size()));
+        var ofPredecessors = answers.listIterator(messages.size());
+        for (int i = 0; i < messages.size(); i++)
+            if (messages.get(i).predecessor() != null && !isDone(ofPredecessors.next()) && isNew(results.get(i)))
+                results.set(i, DeduplicationResult.EARLY);
+        return results;
+    }
+
+    /** A predecessor that is older than the inbox remembers counts as done. */
+    private static boolean isDone(DeduplicationResult ofPredecessor) {
+        return ofPredecessor == DeduplicationResult.SEEN || ofPredecessor == DeduplicationResult.FORGOTTEN;
+    }
+
+    private static boolean isNew(DeduplicationResult result) {
+        return result == DeduplicationResult.UNSEEN || result == DeduplicationResult.BLOCKED;
+    }
+
+    private List<DeduplicationResult> lookInFamilies(List<Sought> messages) throws SQLException {
         if (messages.stream().noneMatch(each -> isLinked(each.key()))) return inbox.look(messages);
         var all = messages.stream()
                 .flatMap(each -> keysOf(each.key()).map(key -> new Sought(key, each.subject())))

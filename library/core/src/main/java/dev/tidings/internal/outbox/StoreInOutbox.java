@@ -41,7 +41,14 @@ final class StoreInOutbox implements PublishStrategy {
 
     @Override
     public void beforeCommit(List<PendingMessage> messages, Supplier<Connection> connection) {
+        insert(messages.stream().map(PendingMessage::linkedAtCommit).toList(), List.of(), connection);
+    }
+
+    private Stored storeForRelay(List<PendingMessage> messages, Supplier<Connection> connection) {
         insert(messages, List.of(), connection);
+        return hasCommitted -> {
+            if (hasCommitted) committed(messages);
+        };
     }
 
     @Override
@@ -51,7 +58,7 @@ final class StoreInOutbox implements PublishStrategy {
         var pressure = relay.pressure();
         long began = pressure.begin();
         var stored = pressure.isOn() && !Pressure.isUrgent(messages)
-                ? store(messages, connection)
+                ? storeForRelay(messages, connection)
                 : storeAndOffer(messages, commit, connection);
         return hasCommitted -> {
             try {
@@ -64,7 +71,7 @@ final class StoreInOutbox implements PublishStrategy {
 
     private Stored storeAndOffer(List<PendingMessage> messages, Commit commit, Supplier<Connection> connection) {
         var sends = sender.open(messages, commit);
-        if (sends.isEmpty()) return store(messages, connection);
+        if (sends.isEmpty()) return storeForRelay(messages, connection);
         try {
             insert(messages, sends, connection);
         } catch (RuntimeException | Error e) {

@@ -13,6 +13,7 @@ import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.run.RunMark;
+import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
@@ -192,10 +193,14 @@ public final class MessageFactory {
         published.note(type);
         var requester = type.kind() == MessageType.Kind.REPLY ? ReplyAddress.on(message) : null;
         if (requester != null) return requester.pending(reply(message, routed, writing, requester));
-        return new PendingMessage(
+        var subject = message.subject();
+        var pending = new PendingMessage(
                 outgoing(message, routed, writing, routingKey(routed), type.isBinary()),
-                message.subject(),
-                type.mustRoute());
+                subject,
+                type.mustRoute(),
+                subject != null && type.isOrdered() ? new PendingMessage.Linking(routed.hasNewId(), false) : null);
+        boolean optsOut = subject != null && type.kind() == MessageType.Kind.EVENT && !type.isOrdered();
+        return optsOut ? pending.linked(EventLink.unordered(message.id())) : pending;
     }
 
     private OutgoingMessage reply(Message<?> message, Routed<?> routed, MessageFormat writing, ReplyAddress requester) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     process
  * @param handled whether another copy took effect before the claim
  * @param awaitingVersion how long the message has waited for another version of the application; null if it does not
+ * @param isOverdue whether it has stopped waiting for a predecessor that has not come
  */
 public record Claimed(
         long id,
@@ -23,10 +24,27 @@ public record Claimed(
         int attempts,
         int deaths,
         boolean handled,
-        @Nullable Duration awaitingVersion) {
+        @Nullable Duration awaitingVersion,
+        boolean isOverdue) {
 
     public Claimed {
         requireNonNull(message, "message");
+    }
+
+    public Claimed(
+            long id,
+            long token,
+            UnhandledMessage message,
+            int attempts,
+            int deaths,
+            boolean handled,
+            @Nullable Duration awaitingVersion) {
+        this(id, token, message, attempts, deaths, handled, awaitingVersion, false);
+    }
+
+    /** Returns whether this is the first attempt at a linked event that has only waited for its predecessor. */
+    public boolean isFollower() {
+        return attempts == 1 && message.place().stamp() > 0;
     }
 
     /** Returns whether the message may have ended a process. */

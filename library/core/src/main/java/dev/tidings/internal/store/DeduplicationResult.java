@@ -11,5 +11,8 @@ public enum DeduplicationResult {
     /** The message is older than the inbox remembers. */
     FORGOTTEN,
     /** The message is new, but an earlier one of its subject waits for its next attempt or for a person. */
-    BLOCKED
+    BLOCKED,
+
+    /** The message is new, but its predecessor has not taken effect. */
+    EARLY
 }

@@ -18,8 +18,16 @@ public interface DueWork {
      * @param sagas whether a saga of the given definitions is due
      * @param schedule whether a scheduled message is due
      * @param outbox whether the outbox has any row
+     * @param inTurns the queues that only one instance may read
+     * @param starts a number that changes with the {@linkplain OrderRecords#startsOf starts} of the queues
      */
-    record Found(Set<String> queues, boolean sagas, boolean schedule, boolean outbox) {
+    record Found(
+            Set<String> queues, boolean sagas, boolean schedule, boolean outbox, Set<String> inTurns, long starts) {
+
+        public Found(Set<String> queues, boolean sagas, boolean schedule, boolean outbox) {
+            this(queues, sagas, schedule, outbox, Set.of(), 0);
+        }
+
         public Found {
             queues = Set.copyOf(queues);
         }

@@ -18,8 +18,16 @@ public interface Inbox {
      * A message to look for.
      *
      * @param subject null if the order does not matter
+     * @param predecessor an event that must have taken effect; only {@code LinkedInbox} looks for it
      */
-    record Sought(InboxKey key, @Nullable String subject) {
+    record Sought(
+            InboxKey key,
+            @Nullable String subject,
+            @Nullable InboxKey predecessor) {
+
+        public Sought(InboxKey key, @Nullable String subject) {
+            this(key, subject, null);
+        }
 
         /** Returns a search for a message whose order does not matter. */
         public static Sought of(InboxKey key) {

@@ -21,6 +21,9 @@ public interface Outbox {
     /**
      * Stores messages in this transaction, in one round trip. Within a lane, their ids rise in the given order. The
      * transaction gets its id before the rows do, so that a relay can tell which ids may still appear.
+     *
+     * <p>A message that asks for it gets its {@link EventLink}, under a lock on its subject that lasts until the
+     * transaction ends. The subjects are locked in one order. The ids of a subject rise with its links.
      */
     void add(Connection transaction, List<PendingMessage> messages) throws SQLException;
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The request to reserve the row of a message, and the store's answer. Thread-safe. */
 public final class Reservation {
 
-    private final PendingMessage message;
+    private volatile PendingMessage message;
     private final long firstTicket;
     private final long ticket;
     private final Purpose purpose;
@@ -51,6 +51,11 @@ public final class Reservation {
 
     public PendingMessage message() {
         return message;
+    }
+
+    /** Adds the link that the store has given the row. Call it before the grant. */
+    public void link(String link) {
+        message = message.linked(link);
     }
 
     public long firstTicket() {

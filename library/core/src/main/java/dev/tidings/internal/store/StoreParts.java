@@ -36,6 +36,12 @@ public interface StoreParts extends Store {
     /** Returns the messages that have not taken effect, for the consumers. */
     Unhandled unhandled();
 
+    /** Returns the stored events that wait for their predecessors. */
+    FollowerRecords followers();
+
+    /** Returns the starts and the turns of queues. */
+    OrderRecords order();
+
     /** Returns the answers to commands of sagas, for the participant. */
     Answers answers();
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param key null if unreadable
  * @param subject null if missing or unreadable
  * @param blocks whether later messages of its subject wait for it
+ * @param place its place among the messages that block its subject
  */
 public record UnhandledMessage(
         IncomingMessage incoming,
@@ -19,11 +20,32 @@ public record UnhandledMessage(
         @Nullable String type,
         @Nullable String subject,
         @Nullable String correlationId,
-        boolean blocks) {
+        boolean blocks,
+        ChainPlace place) {
 
     public UnhandledMessage {
         requireNonNull(incoming, "incoming");
         if (blocks && subject == null) throw new IllegalArgumentException("a message without a subject cannot block");
+    }
+
+    public UnhandledMessage(
+            IncomingMessage incoming,
+            @Nullable InboxKey key,
+            @Nullable String type,
+            @Nullable String subject,
+            @Nullable String correlationId,
+            boolean blocks) {
+        this(incoming, key, type, subject, correlationId, blocks, ChainPlace.LAST);
+    }
+
+    /** Returns this message as one that blocks a subject. */
+    public UnhandledMessage blocking(String subject, ChainPlace place) {
+        return new UnhandledMessage(incoming, key, type, subject, correlationId, true, place);
+    }
+
+    /** Returns this message as one for which no other waits. */
+    public UnhandledMessage blockingNothing() {
+        return new UnhandledMessage(incoming, key, type, subject, correlationId, false);
     }
 
     /** Returns a message that could be read. */

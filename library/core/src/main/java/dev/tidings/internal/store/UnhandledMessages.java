@@ -40,7 +40,7 @@ public interface UnhandledMessages {
 
     /**
      * Lets a corrected message take its id from a dead or discarded letter whose body could not be read. The letter
-     * stays, without an id. Nothing changes if the bodies are equal. The other methods do this themselves.
+     * stays, without an id, and blocks nothing. Nothing changes if the bodies are equal. The other methods do this themselves.
      *
      * @return whether a letter has given up the id
      */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout null for none
  * @param batch 0 for the default
  * @param retry null for the default
+ * @param ordering null for the default
  * @param isOwn whether an engine of Tidings has declared the queue
  */
 record ConsumerSettings(
@@ -25,25 +26,14 @@ record ConsumerSettings(
         boolean once,
         int batch,
         @Nullable RetryPolicy retry,
-        Ordering ordering,
+        @Nullable Ordering ordering,
         @Nullable CircuitBreaker breaker,
         BareRules bare,
         boolean isOwn,
         boolean onPlatformThreads) {
 
     static final ConsumerSettings DEFAULT = new ConsumerSettings(
-            Subscription.DEFAULT_CONCURRENCY,
-            0,
-            null,
-            null,
-            true,
-            0,
-            null,
-            Ordering.NONE,
-            null,
-            BareRules.NONE,
-            false,
-            false);
+            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 0, null, null, null, BareRules.NONE, false, false);
 
     ConsumerSettings concurrency(int concurrency) {
         return new ConsumerSettings(
@@ -244,11 +234,20 @@ record ConsumerSettings(
                 once || other.once(),
                 Math.min(batch, other.batch()),
                 retry == null ? other.retry() : retry,
-                ordering.compareTo(other.ordering()) > 0 ? ordering : other.ordering(),
+                stricter(ordering, other.ordering()),
                 breaker == null ? other.breaker() : breaker,
                 bare.and(other.bare(), queue),
                 false,
                 onPlatformThreads || other.onPlatformThreads());
+    }
+
+    boolean asksForOrder() {
+        return ordering != null && ordering != Ordering.NONE;
+    }
+
+    private static @Nullable Ordering stricter(@Nullable Ordering one, @Nullable Ordering other) {
+        if (one == null || other == null) return one == null ? other : one;
+        return one.compareTo(other) > 0 ? one : other;
     }
 
     private static int lowerRate(int one, int other) {

@@ -3,7 +3,6 @@ package dev.tidings.internal.subscription;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
 import dev.tidings.internal.text.KeyPattern;
-import dev.tidings.spi.Broker;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
@@ -26,23 +25,20 @@ public final class Inheritance {
     private final QueueSubscription declared;
     private final MessageTypes known;
     private final MessageFormat format;
-    private final Broker broker;
     private final Set<Candidate> leftOut = new HashSet<>();
 
     /** A subtype on one of its exchanges, with the nearest handlers for that exchange. */
     private record Candidate(MessageType type, String exchange, List<HandlerKey> parents, boolean hasDeclaredParent) {}
 
-    private Inheritance(Subscription subscription, MessageTypes known, MessageFormat format, Broker broker) {
+    private Inheritance(Subscription subscription, MessageTypes known, MessageFormat format) {
         this.declared = QueueSubscription.from(subscription).resolvedBy(known);
         this.known = known;
         this.format = format;
-        this.broker = broker;
     }
 
     /** @param known all types of the application */
-    public static QueueSubscription resolve(
-            Subscription subscription, MessageTypes known, MessageFormat format, Broker broker) {
-        return new Inheritance(subscription, known, format, broker).resolve();
+    public static QueueSubscription resolve(Subscription subscription, MessageTypes known, MessageFormat format) {
+        return new Inheritance(subscription, known, format).resolve();
     }
 
     private QueueSubscription resolve() {
@@ -132,10 +128,6 @@ public final class Inheritance {
         var wider =
                 subscription.handlingAs(type.javaClass(), parents.getFirst()).with(bindings);
         wider.bareRules().requireDistinct(wider.queue(), wider.handledTypes());
-        var sources = wider.sourcesWithoutOrder(broker);
-        if (sources.size() > declared.sourcesWithoutOrder(broker).size())
-            throw new ConfigurationException("The queue is ordered, but this broker has no order between "
-                    + String.join(" and ", sources) + ". If it needs no such order, add a handler for the subclass.");
         bindings.check().accept(wider);
         format.requireReadable(known.resolve(List.of(type.javaClass())));
         return wider;

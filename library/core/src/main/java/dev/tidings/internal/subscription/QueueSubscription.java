@@ -19,7 +19,6 @@ import dev.tidings.internal.handler.Bookkeeper;
 import dev.tidings.internal.handler.Handling;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.text.LogText;
-import dev.tidings.spi.Broker;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.Topology;
@@ -29,7 +28,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -459,15 +457,24 @@ public final class QueueSubscription implements Subscription {
 
     @Override
     public Ordering ordering() {
-        return settings.ordering();
+        var chosen = settings.ordering();
+        if (chosen != null) return chosen;
+        boolean isExempt =
+                !isOnce() || isOwn() || identity().isShared() || !answers().isEmpty();
+        return isExempt ? Ordering.NONE : Ordering.BLOCK;
     }
 
+    /** Returns whether it asks for an order. It then has one reader, and also orders commands and transactions. */
     public boolean isOrdered() {
-        return settings.ordering() != Ordering.NONE;
+        return settings.asksForOrder();
     }
 
-    public boolean isBlocking() {
-        return settings.ordering() == Ordering.BLOCK;
+    /** Returns whether its events wait for the predecessors that their links name. */
+    public boolean followsLinks() {
+        return ordering() == Ordering.BLOCK
+                && !isOwn()
+                && !identity().isShared()
+                && !bareRules().isAlways();
     }
 
     @Override
@@ -500,14 +507,6 @@ public final class QueueSubscription implements Subscription {
                 for (var key : keysOf(type)) topology = topology.bind(exchange, key, queue);
         for (var each : patterns()) topology = topology.bind(each.exchange(), each.pattern(), queue);
         return topology;
-    }
-
-    /** A queue of Tidings' own is exempt: the tables decide there, and the broker holds its timeouts back. */
-    public Set<String> sourcesWithoutOrder(Broker broker) {
-        if (!isOrdered() || isOwn() || broker.capabilities().contains(Broker.Capability.QUEUE_ORDER)) return Set.of();
-        var sources = new TreeSet<>(topology().exchanges());
-        if (types().all().stream().anyMatch(type -> !type.isBound())) sources.add(queue);
-        return sources;
     }
 
     /** Returns the types that have a handler here. */

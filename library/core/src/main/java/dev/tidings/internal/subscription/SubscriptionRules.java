@@ -2,7 +2,6 @@ package dev.tidings.internal.subscription;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Correlation;
-import dev.tidings.Ordering;
 import dev.tidings.internal.text.QueueAdvice;
 
 /**
@@ -32,7 +31,7 @@ public record SubscriptionRules(String queue, DeclaredHandlers handlers, Consume
         if (batch > 1 && !settings.once() && !settings.isOwn())
             throw invalid(batched + " and atLeastOnce exclude each other, because a batch that is tried again needs the"
                     + " inbox. Remove one.");
-        if (settings.ordering() != Ordering.NONE && !settings.once())
+        if (settings.asksForOrder() && !settings.once())
             throw invalid("ordered and atLeastOnce exclude each other, because a duplicate would be handled out of"
                     + " order. Remove one.");
         if (handlers.hasIntents() && batch > 1)

@@ -29,7 +29,7 @@ class PrefetchWindowTest {
     @Test
     void a_single_handler_relies_on_the_order_even_if_it_takes_batches() {
         var prefetches = new Prefetches();
-        prefetches.announce("a.queue", 1);
+        prefetches.announce("a.queue", () -> true);
 
         assertThat(prefetches.windowOf("a.queue", 10).keepsOrder()).isTrue();
         assertThat(prefetches.windowOf("a.queue", 10).size())

@@ -115,8 +115,8 @@ class QueueSubscriptionTest {
                 "circuitBreaker and batched exclude each other",
                 () -> batched.circuitBreaker(new StillBreaker(CircuitBreaker.State.OPEN)));
         assertThat(ordered.circuitBreaker(new StillBreaker(CircuitBreaker.State.OPEN))
-                        .isBlocking())
-                .isTrue();
+                        .ordering())
+                .isEqualTo(Ordering.BLOCK);
         assertThat(QueueSubscription.of("q").batched(1).atLeastOnce().isOnce()).isFalse();
     }
 
@@ -130,7 +130,6 @@ class QueueSubscriptionTest {
         for (var both : List.of(one.and(other), other.and(one))) {
             assertThat(both.isOnce()).isTrue();
             assertThat(both.ordering()).isEqualTo(Ordering.SKIP);
-            assertThat(both.isBlocking()).isFalse();
             assertThat(both.backoff()).isEqualTo(patient);
             assertThat(both.circuitBreaker()).isSameAs(breaker);
         }

@@ -53,20 +53,29 @@ final class Witness implements Wiring, SimulatedStore.Commits {
     /** @return the first broken guarantee */
     Optional<String> objection(List<DeadLetter> deadLetters) {
         var dead = new HashSet<String>();
-        for (var letter : deadLetters)
-            dead.add(letter.message().queue() + " " + letter.message().id());
+        var blocked = new HashSet<String>();
+        for (var letter : deadLetters) {
+            var kept = letter.message();
+            dead.add(kept.queue() + " " + kept.id());
+            if (letter.blocks()) blocked.add(kept.queue() + " " + kept.subject());
+        }
         for (var id : others.arrived())
             if (!delivered.contains(id)) return Optional.of(named(id) + " arrived and was never delivered");
         for (var key : looked) {
             int times = effects.getOrDefault(key, 0);
             if (times > 1) return Optional.of(named(key) + " took effect " + times + " times");
-            if (times == 0 && !dead.contains(key.consumer() + " " + key.id()))
+            if (times == 0 && !dead.contains(key.consumer() + " " + key.id()) && !waitsBehind(blocked, key))
                 return Optional.of(named(key) + " took no effect and is not a dead letter");
         }
         for (var message : published)
             if (!others.taken().contains(message.id()) && !delivered.contains(message.id()))
                 return Optional.of(named(message.id()) + " was published in a committed transaction and never left");
         return Optional.empty();
+    }
+
+    private boolean waitsBehind(Set<String> blocked, MessageIdentity key) {
+        var message = format.named(key.id());
+        return message != null && blocked.contains(key.consumer() + " " + message.subject());
     }
 
     private String named(MessageIdentity key) {

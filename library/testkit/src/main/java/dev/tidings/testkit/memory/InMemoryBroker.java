@@ -6,6 +6,7 @@ import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
+import dev.tidings.testkit.internal.memory.TopicPattern;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;

@@ -15,6 +15,7 @@ import dev.tidings.internal.broker.QueueReaders;
 import dev.tidings.internal.broker.ReaderTags;
 import dev.tidings.internal.broker.Removal;
 import dev.tidings.internal.broker.Routing;
+import dev.tidings.internal.broker.Turns;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Delivery;
@@ -50,6 +51,7 @@ final class MemoryClient implements Broker {
             new ReaderTags(),
             QueueReaders.UNKNOWN,
             new Prefetches(),
+            new Turns(),
             LocalDelivery.NEVER,
             DeclaredTypes.IGNORED,
             HostedService.Host.INDIFFERENT,
@@ -284,7 +286,7 @@ final class MemoryClient implements Broker {
         if (queue == null || readers.containsKey(wish)) return;
         var reader = new MemoryReader(queue, wish.prefetch, wish.receiver, connectionThread);
         readers.put(wish, reader);
-        queue.join(reader);
+        queue.join(reader, admin.turns().isTaken(wish.queue));
     }
 
     /** Stops deliveries. The reader stays, so that delivered messages can still be settled. */

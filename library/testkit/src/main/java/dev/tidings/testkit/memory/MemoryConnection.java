@@ -52,7 +52,7 @@ final class MemoryConnection implements InvocationHandler {
                 here.transaction.rollBackTo(before);
                 throw e;
             } finally {
-                if (here.autoCommit) here.transaction.commit();
+                if (here.autoCommit) here.transaction.prepareAndCommit();
             }
         } finally {
             database.unlock();
@@ -116,15 +116,15 @@ final class MemoryConnection implements InvocationHandler {
         if (closed) throw new SQLNonTransientConnectionException("the connection is closed", "08003");
     }
 
-    private @Nullable Object setAutoCommit(boolean wanted) {
-        if (autoCommit != wanted) transaction.commit();
+    private @Nullable Object setAutoCommit(boolean wanted) throws SQLException {
+        if (autoCommit != wanted) transaction.prepareAndCommit();
         autoCommit = wanted;
         return null;
     }
 
     private @Nullable Object commit() throws SQLException {
         mustBeInTransaction();
-        transaction.commit();
+        transaction.prepareAndCommit();
         return null;
     }
 

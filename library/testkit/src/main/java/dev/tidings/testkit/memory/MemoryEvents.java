@@ -6,6 +6,7 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.internal.store.ProjectionLog.Shard;
 import dev.tidings.spi.DatabaseOutage;
+import dev.tidings.testkit.internal.memory.MemoryPages;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

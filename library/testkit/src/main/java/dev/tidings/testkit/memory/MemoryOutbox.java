@@ -16,6 +16,7 @@ import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.store.Backlog;
 import java.net.URI;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +27,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -46,12 +49,15 @@ final class MemoryOutbox implements OutboxRecords, OutboxView {
     private final TreeMap<OutboxRecord.Key, MemoryRow> rows =
             new TreeMap<>(comparingInt(OutboxRecord.Key::lane).thenComparingLong(OutboxRecord.Key::id));
 
+    final MemoryLinks links;
+    private final Map<MemoryTransaction, List<AtomicReference<MemoryRow>>> unlinked = new HashMap<>();
     private final MemoryReservations reservations;
 
     MemoryOutbox(MemoryDatabase database, MemoryLanes lanes, MemoryArchive archive) {
         this.archive = archive;
         this.database = database;
         this.lanes = lanes;
+        this.links = new MemoryLinks(database);
         this.reservations = new MemoryReservations(database, this, rows, floors);
     }
 
@@ -69,11 +75,46 @@ final class MemoryOutbox implements OutboxRecords, OutboxView {
     }
 
     OutboxRecord.Key insert(MemoryTransaction transaction, PendingMessage message) {
+        var row = new AtomicReference<>(drawRow(message));
+        transaction.add(() -> put(row.get()));
+        if (message.linking() != null) {
+            unlinked.computeIfAbsent(transaction, none -> new ArrayList<>()).add(row);
+            transaction.add(
+                    () -> {},
+                    () -> unlinked.getOrDefault(transaction, new ArrayList<>()).remove(row));
+            transaction.defer(() -> linkAtCommit(transaction));
+        }
+        return new OutboxRecord.Key(row.get().lane(), row.get().id());
+    }
+
+    /** A rollback does not free the id, so that there are gaps. */
+    private MemoryRow drawRow(PendingMessage message) {
         int lane = laneOf(message);
-        long id = lastIds.merge(lane, 1L, Long::sum); // a rollback does not free the id, so that there are gaps
-        var row = MemoryRow.fresh(lane, id, message, database.now());
-        transaction.add(() -> put(row));
-        return new OutboxRecord.Key(lane, id);
+        return MemoryRow.fresh(lane, lastIds.merge(lane, 1L, Long::sum), message, database.now());
+    }
+
+    /** If a later row of their subject has overtaken them, rows get new ids. */
+    void linkAtCommit(MemoryTransaction transaction) throws SQLException {
+        var own = unlinked.remove(transaction);
+        if (own == null) return;
+        links.lockSubjects(transaction, own.stream().map(each -> each.get().pending()));
+        var overtaken = new HashSet<@Nullable String>();
+        for (var each : own) {
+            var row = each.get();
+            var subject = row.pending().subject();
+            if (ofLane(row.lane())
+                    .anyMatch(other -> other.id() > row.id()
+                            && Objects.equals(subject, other.pending().subject()))) overtaken.add(subject);
+            var linked = row.pending()
+                    .linked(links.next(
+                            transaction,
+                            row.pending(),
+                            requireNonNull(row.pending().linking()).hasNewId()));
+            each.set(
+                    overtaken.contains(subject)
+                            ? drawRow(linked)
+                            : MemoryRow.fresh(row.lane(), row.id(), linked, row.createdAt()));
+        }
     }
 
     /** Returns whether the message is still in the outbox. */
@@ -84,11 +125,11 @@ final class MemoryOutbox implements OutboxRecords, OutboxView {
                         messageId.equals(each.messageId()) && source.toString().equals(each.appId()));
     }
 
-    /** Adds a committed row. */
+    /** Adds a committed row. Nobody may hold the lock of its subject. */
     void put(PendingMessage message) {
-        int lane = laneOf(message);
-        long id = lastIds.merge(lane, 1L, Long::sum);
-        rows.put(new OutboxRecord.Key(lane, id), MemoryRow.fresh(lane, id, message, database.now()));
+        var transaction = new MemoryTransaction(database);
+        put(drawRow(message.linking() == null ? message : message.linked(links.next(transaction, message, false))));
+        transaction.commit();
     }
 
     private static int laneOf(PendingMessage message) {

@@ -14,8 +14,10 @@ import dev.tidings.internal.store.ArchiveRecords;
 import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.MessageHistory;
+import dev.tidings.internal.store.OrderRecords;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.OutboxView;
 import dev.tidings.internal.store.PersonalKeys;
@@ -57,6 +59,8 @@ final class MemoryParts implements StoreParts {
     private final MemoryArchive archive;
     private final OutboxParts outbox;
     private final MemoryInbox inbox;
+    private final MemoryFollowers followers;
+    private final MemoryOrder order;
     private final MemoryAnswers answers;
     private final MemorySagaWaits sagaWaits;
     private final DeadLetters deadLetters;
@@ -81,6 +85,8 @@ final class MemoryParts implements StoreParts {
         this.schedule = new MemorySchedule(database, records);
         this.outbox = new OutboxParts(records.writer(), schedule, lanes, records, new MemorySignal());
         this.inbox = new MemoryInbox(database, kept, handled);
+        this.followers = new MemoryFollowers(database, kept);
+        this.order = new MemoryOrder(database, kept, records.links);
         this.answers = new MemoryAnswers(database);
         this.sagas = new MemorySagas(database, records);
         this.sagaWaits = new MemorySagaWaits(database, sagas);
@@ -118,6 +124,16 @@ final class MemoryParts implements StoreParts {
     @Override
     public Unhandled unhandled() {
         return new Unhandled(kept, kept);
+    }
+
+    @Override
+    public FollowerRecords followers() {
+        return followers;
+    }
+
+    @Override
+    public OrderRecords order() {
+        return order;
     }
 
     @Override
@@ -254,7 +270,9 @@ final class MemoryParts implements StoreParts {
                     kept.dueQueues(queues, within),
                     !due.ids().isEmpty() || isWithin(due.untilNext(), within),
                     isWithin(schedule.move(0).untilNext(), within),
-                    records.status().pending() > 0);
+                    records.status().pending() > 0,
+                    order.inTurns(queues),
+                    order.sumOfStarts(queues));
         };
     }
 

@@ -21,6 +21,7 @@ final class MemoryQueue {
     private final Deque<Stored> returned = new ArrayDeque<>();
     private final Deque<Stored> fresh = new ArrayDeque<>();
     private final Deque<MemoryReader> readers = new ArrayDeque<>();
+    private final Deque<MemoryReader> standingBy = new ArrayDeque<>();
     private long next;
 
     /** @param oneAtATime whether only the first reader gets messages */
@@ -47,19 +48,22 @@ final class MemoryQueue {
         handOut();
     }
 
-    synchronized void join(MemoryReader reader) {
-        readers.add(reader);
+    /** @param isAlone whether the reader waits until the others have left */
+    synchronized void join(MemoryReader reader, boolean isAlone) {
+        (isAlone ? standingBy : readers).add(reader);
         handOut();
     }
 
     synchronized void leave(MemoryReader reader) {
         readers.remove(reader);
+        standingBy.remove(reader);
         handOut();
     }
 
     /** Removes a reader. First returns its unsettled messages in delivery order, then delivers to the other readers. */
     synchronized void leave(MemoryReader reader, Collection<Stored> unsettled) {
         readers.remove(reader);
+        standingBy.remove(reader);
         for (var stored : unsettled) returned.add(again(stored));
         handOut();
     }
@@ -75,6 +79,7 @@ final class MemoryQueue {
 
     /** Delivers waiting messages to readers with room, in turn. */
     synchronized void handOut() {
+        if (readers.isEmpty() && !standingBy.isEmpty()) readers.add(standingBy.removeFirst());
         if (oneAtATime) {
             var active = readers.peekFirst();
             if (active != null) while (offerNext(active)) {}

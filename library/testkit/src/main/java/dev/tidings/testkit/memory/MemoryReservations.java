@@ -1,5 +1,7 @@
 package dev.tidings.testkit.memory;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.PendingMessage;
@@ -44,7 +46,9 @@ final class MemoryReservations implements Outbox {
     @Override
     public void add(Connection connection, List<PendingMessage> messages) throws SQLException {
         MemoryConnection.write(database, connection, transaction -> {
-            for (var message : messages) insert(transaction, message);
+            outbox.links.lockSubjects(transaction, messages.stream().filter(MemoryReservations::linksNow));
+            for (var message : messages)
+                insert(transaction, linksNow(message) ? message.linked(linkOf(transaction, message)) : message);
             return messages.size();
         });
     }
@@ -52,7 +56,10 @@ final class MemoryReservations implements Outbox {
     @Override
     public void reserve(Connection connection, List<Reservation> messages) throws SQLException {
         MemoryConnection.write(database, connection, transaction -> {
+            outbox.links.lockSubjects(
+                    transaction, messages.stream().map(Reservation::message).filter(MemoryReservations::linksNow));
             for (var wanted : messages) {
+                if (linksNow(wanted.message())) wanted.link(linkOf(transaction, wanted.message()));
                 var key = insert(transaction, wanted.message());
                 boolean isGranted = wanted.purpose() != Reservation.Purpose.WITHHOLD
                         && (wanted.message().subject() == null || isNext(transaction, key, wanted));
@@ -65,6 +72,16 @@ final class MemoryReservations implements Outbox {
             }
             return messages.size();
         });
+    }
+
+    private static boolean linksNow(PendingMessage message) {
+        return message.linking() != null && !message.linking().isAtCommit();
+    }
+
+    private String linkOf(MemoryTransaction transaction, PendingMessage message) throws SQLException {
+        outbox.linkAtCommit(transaction); // the events of a join come first
+        return outbox.links.next(
+                transaction, message, requireNonNull(message.linking()).hasNewId());
     }
 
     private OutboxRecord.Key insert(MemoryTransaction transaction, PendingMessage message) {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.Schedule;
 import dev.tidings.spi.store.Backlog;
+import dev.tidings.testkit.internal.memory.MemoryPages;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -116,7 +117,8 @@ final class MemorySchedule implements Schedule {
             var now = database.now();
             var allDue = entries.entrySet().stream()
                     .filter(each -> !each.getValue().due().isAfter(now) && !cancelling.containsKey(each.getKey()))
-                    .sorted(comparing(each -> each.getValue().due()));
+                    .sorted(comparing(each -> each.getValue().due()))
+                    .takeWhile(each -> !outbox.links.isLocked(each.getValue().message()));
             var due = MemoryPages.of(
                     allDue, limit, each -> each.getValue().message().message().body().length);
             for (var each : due) {

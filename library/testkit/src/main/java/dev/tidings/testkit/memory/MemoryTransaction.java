@@ -2,7 +2,9 @@ package dev.tidings.testkit.memory;
 
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,7 @@ final class MemoryTransaction {
 
     private final MemoryDatabase database;
     private final List<Change> changes = new ArrayList<>();
+    private final Deque<Deferred> deferred = new ArrayDeque<>();
     private long id = READS_ONLY;
     private @Nullable MemoryTransaction waitsFor;
 
@@ -49,6 +52,27 @@ final class MemoryTransaction {
                 atRollback.run();
             }
         });
+    }
+
+    /** A step that runs before the commit, as a deferred trigger does. It may wait for other transactions. */
+    interface Deferred {
+        void run() throws SQLException;
+    }
+
+    void defer(Deferred step) {
+        deferred.add(step);
+        add(() -> {}, () -> deferred.remove(step));
+    }
+
+    /** Runs the deferred steps, and commits. If one fails, it rolls back. */
+    void prepareAndCommit() throws SQLException {
+        try {
+            while (!deferred.isEmpty()) deferred.removeFirst().run();
+        } catch (SQLException e) {
+            rollBack();
+            throw e;
+        }
+        commit();
     }
 
     /** Returns the number of changes so far, for {@link #rollBackTo}. */

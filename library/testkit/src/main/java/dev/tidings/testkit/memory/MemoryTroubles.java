@@ -79,12 +79,16 @@ record MemoryTroubles(MemoryDatabase database, MemoryParts parts) implements Tro
     private Stream<Trouble> ofFollower(MemoryUnhandledRow row, Instant now) {
         var first = parts.kept
                 .chain(row.queue(), requireNonNull(row.message.subject()))
+                .filter(each -> each.holdsUp(row.message.place(), row.id))
                 .findFirst()
                 .orElse(row);
         var age = Duration.between(row.publishedAt(), now);
         return switch (first.state) {
             case DEAD -> Stream.of(TroubleKind.SUBJECTS_BLOCKED.at(row.queue(), 1, ""));
-            case BEHIND, DISCARDED -> Stream.of(TroubleKind.RETRIES_STUCK.at(row.queue(), 1, ""));
+            case BEHIND, DISCARDED ->
+                first.waitsUntil == null && parts.kept.isFirst(first)
+                        ? Stream.of(TroubleKind.RETRIES_STUCK.at(row.queue(), 1, ""))
+                        : Stream.empty();
             case RETRY ->
                 age.toMinutes() >= 10 ? Stream.of(TroubleKind.SUBJECTS_LATE.late(row.queue(), 1, age)) : Stream.empty();
         };

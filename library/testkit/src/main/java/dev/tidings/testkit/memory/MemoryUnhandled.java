@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.inbox.MessageIdentity;
+import dev.tidings.internal.store.ChainPlace;
 import dev.tidings.internal.store.Claimed;
 import dev.tidings.internal.store.DeadLetterRecords;
 import dev.tidings.internal.store.InboxKey;
@@ -12,6 +13,7 @@ import dev.tidings.internal.store.Returns;
 import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.spi.store.Failure;
+import dev.tidings.testkit.internal.memory.MemoryPages;
 import dev.tidings.testkit.memory.MemoryUnhandledRow.State;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,11 +37,15 @@ import org.jspecify.annotations.Nullable;
 /** Messages that are not handled yet, in memory. Guarded by the database. */
 final class MemoryUnhandled implements UnhandledMessages, Returns {
 
+    /** As slow as the sweep of PostgreSQL among many waiting subjects. */
+    private static final Duration SWEEPS_EVERY = Duration.ofSeconds(10);
+
     private final MemoryDatabase database;
     private final Set<MessageIdentity> handled;
     private final TreeMap<Long, MemoryUnhandledRow> rows = new TreeMap<>();
     private final Map<MessageIdentity, Long> ids = new HashMap<>();
     private final Map<Long, MemoryTransaction> settling = new HashMap<>();
+    private final Map<String, Instant> sweptAt = new HashMap<>();
     private long lastId;
 
     /** @param handled the messages in the inbox */
@@ -119,7 +126,9 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
     public boolean waitBehind(UnhandledMessage message) {
         database.lock();
         try {
-            if (!isBlocked(message.queue(), requireNonNull(message.subject()))) return false;
+            var last = new ChainPlace(message.place().publisher(), Long.MAX_VALUE);
+            if (chain(message.queue(), requireNonNull(message.subject())).noneMatch(row -> row.holdsUp(last, 0)))
+                return false;
             var fresh = insert(message);
             if (fresh != null) fresh.state = State.BEHIND;
             return true;
@@ -142,25 +151,55 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
         var key = corrected.key();
         if (key == null || !isWaiting(key)) return false;
         var identity = MessageIdentity.of(key);
-        if (!requireNonNull(rows.get(ids.get(identity))).givesIdTo(corrected)) return false;
+        var letter = requireNonNull(rows.get(ids.get(identity)));
+        if (!letter.givesIdTo(corrected)) return false;
+        letter.message = letter.message.blockingNothing();
         ids.remove(identity);
         return true;
     }
 
-    private @Nullable MemoryUnhandledRow insert(UnhandledMessage message) {
+    @Nullable
+    MemoryUnhandledRow insert(UnhandledMessage message) {
         freeId(message);
         var key = message.key();
         if (key != null && (isWaiting(key) || handled.contains(MessageIdentity.of(key)))) return null;
-        var row = new MemoryUnhandledRow(++lastId, message, database.now());
+        var row = new MemoryUnhandledRow(++lastId, placed(message), database.now());
         if (key != null) ids.put(MessageIdentity.of(key), row.id);
         rows.put(row.id, row);
         return row;
+    }
+
+    /** A message without a link comes behind all stored ones of its subject. */
+    private UnhandledMessage placed(UnhandledMessage message) {
+        if (!message.blocks() || message.place().stamp() > 0) return message;
+        var subject = requireNonNull(message.subject());
+        long last = chain(message.queue(), subject)
+                .mapToLong(row -> row.message.place().stamp())
+                .max()
+                .orElse(0);
+        return message.blocking(subject, new ChainPlace(message.place().publisher(), last));
+    }
+
+    /** Returns the row of a message that another one names, or null. */
+    @Nullable
+    MemoryUnhandledRow rowBeside(InboxKey other, String id) {
+        var number = ids.get(identityBeside(other, id));
+        return number == null ? null : rows.get(number);
+    }
+
+    boolean isHandledBeside(InboxKey other, String id) {
+        return handled.contains(identityBeside(other, id));
+    }
+
+    private static MessageIdentity identityBeside(InboxKey other, String id) {
+        return MessageIdentity.of(new InboxKey(other.consumer(), other.source(), id, other.time()));
     }
 
     @Override
     public Due claim(String queue, int limit, int suspects, Duration lease) {
         database.lock();
         try {
+            sweep(queue);
             var claims = new ArrayList<Claimed>();
             claims.addAll(claim(queue, false, limit, lease));
             claims.addAll(claim(queue, true, suspects, lease));
@@ -177,7 +216,7 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
         try {
             var soon = database.now().plus(within);
             return rows.values().stream()
-                    .filter(row -> row.state == State.RETRY && row.isDue(soon) && queues.contains(row.queue()))
+                    .filter(row -> (row.isDue(soon) || row.waitsUntil != null) && queues.contains(row.queue()))
                     .map(MemoryUnhandledRow::queue)
                     .collect(Collectors.toSet());
         } finally {
@@ -213,7 +252,8 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
                     row.attempts,
                     row.attempts - 1 - row.ended,
                     isHandled,
-                    row.awaitingVersion(now)));
+                    row.awaitingVersion(now),
+                    row.predecessorId != null && row.failure == null));
         }
         return claims;
     }
@@ -221,12 +261,14 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
     /** Returns whether the row is the first of its subject. */
     boolean isFirst(MemoryUnhandledRow row) {
         return !row.blocks()
-                || chain(row.queue(), requireNonNull(row.message.subject())).allMatch(other -> other.id >= row.id);
+                || chain(row.queue(), requireNonNull(row.message.subject()))
+                        .noneMatch(other -> other.holdsUp(row.message.place(), row.id));
     }
 
     Stream<MemoryUnhandledRow> chain(String queue, String subject) {
         return rows.values().stream()
-                .filter(row -> row.blocks() && row.queue().equals(queue) && subject.equals(row.message.subject()));
+                .filter(row -> row.blocks() && row.queue().equals(queue) && subject.equals(row.message.subject()))
+                .sorted(Comparator.comparingLong(row -> row.message.place().stamp()));
     }
 
     @Override
@@ -340,12 +382,38 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
         rows.put(copy.id, copy);
     }
 
-    /** Makes the next waiting message of a subject due, if it is the first one now. */
-    void next(String queue, String subject) {
-        chain(queue, subject)
-                .findFirst()
-                .filter(next -> next.state == State.BEHIND)
-                .ifPresent(next -> next.dueAt(database.now()));
+    /** Makes the waiting messages of a subject due that nothing holds up. Returns whether there were any. */
+    boolean next(String queue, String subject) {
+        var publishers = new HashSet<String>();
+        var firsts = chain(queue, subject)
+                .filter(row -> publishers.add(row.message.place().publisher()))
+                .toList();
+        boolean hasFreed = false;
+        for (var row : firsts) {
+            if (row.state != State.BEHIND || !isFirst(row)) continue;
+            if (isPredecessorDone(row)) row.predecessorId = null;
+            else if (row.waitsUntil != null) continue;
+            row.waitsUntil = null;
+            row.dueAt(database.now());
+            hasFreed = true;
+        }
+        return hasFreed;
+    }
+
+    private boolean isPredecessorDone(MemoryUnhandledRow row) {
+        var key = row.message.key();
+        if (row.predecessorId == null || key == null || isHandledBeside(key, row.predecessorId)) return true;
+        var stored = rowBeside(key, row.predecessorId);
+        return stored != null && !stored.blocks();
+    }
+
+    /** Frees the followers for which an instance has not looked before its death. */
+    private void sweep(String queue) {
+        var now = database.now();
+        if (sweptAt.computeIfAbsent(queue, first -> now).plus(SWEEPS_EVERY).isAfter(now)) return;
+        sweptAt.put(queue, now);
+        for (var row : List.copyOf(rows.values()))
+            if (row.waitsUntil != null && row.queue().equals(queue)) next(queue, requireNonNull(row.message.subject()));
     }
 
     /** Deletes matching records of messages that were discarded before this time. */

@@ -10,6 +10,7 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.deadletter.UnhandledViews.DeadLetterRow;
 import dev.tidings.internal.deadletter.UnhandledViews.FailureRow;
 import dev.tidings.internal.deadletter.UnhandledViews.MessageRow;
+import dev.tidings.internal.store.ChainPlace;
 import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.spi.IncomingMessage;
@@ -33,6 +34,13 @@ final class MemoryUnhandledRow {
     /** The time of the next attempt; during an attempt, the end of its claim. */
     @Nullable
     Instant dueAt;
+
+    /** The id of a predecessor that was neither handled nor stored when the event came. Null once it is done. */
+    @Nullable
+    String predecessorId;
+
+    @Nullable
+    Instant waitsUntil;
 
     long token;
     int attempts;
@@ -84,6 +92,15 @@ final class MemoryUnhandledRow {
 
     boolean blocks() {
         return message.blocks() && state != State.DISCARDED;
+    }
+
+    /** Returns whether this row holds up a place in its subject. */
+    boolean holdsUp(ChainPlace place, long otherId) {
+        var own = message.place();
+        boolean shares = own.publisher().isEmpty()
+                || place.publisher().isEmpty()
+                || own.publisher().equals(place.publisher());
+        return blocks() && shares && (own.stamp() < place.stamp() || (own.stamp() == place.stamp() && id < otherId));
     }
 
     boolean isDue(Instant now) {
@@ -181,7 +198,8 @@ final class MemoryUnhandledRow {
                 message.type(),
                 message.subject(),
                 message.correlationId(),
-                message.blocks());
+                message.blocks(),
+                message.place());
     }
 
     /** Ends the claims of the former queue. A message of a type that this queue did not know is due at once. */
@@ -198,6 +216,8 @@ final class MemoryUnhandledRow {
     MemoryUnhandledRow copy(long newId, String queue) {
         var copy = new MemoryUnhandledRow(newId, messageOn(queue), cameAt);
         copy.state = state;
+        copy.predecessorId = predecessorId;
+        copy.waitsUntil = waitsUntil;
         copy.dueAt = dueAt;
         copy.attempts = attempts;
         copy.ended = ended;
@@ -220,7 +240,8 @@ final class MemoryUnhandledRow {
                 message.type(),
                 message.subject(),
                 message.correlationId(),
-                message.blocks());
+                message.blocks(),
+                message.place());
     }
 
     KeptMessage kept() {
@@ -273,7 +294,13 @@ final class MemoryUnhandledRow {
                 || !Set.of("invalid-data", "malformed", "too-large", "too-deep").contains(failure.reason())
                 || Arrays.equals(message.incoming().body(), corrected.incoming().body())) return false;
         message = new UnhandledMessage(
-                message.incoming(), null, message.type(), message.subject(), message.correlationId(), message.blocks());
+                message.incoming(),
+                null,
+                message.type(),
+                message.subject(),
+                message.correlationId(),
+                message.blocks(),
+                message.place());
         return true;
     }
 }

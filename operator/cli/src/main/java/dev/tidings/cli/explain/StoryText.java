@@ -116,7 +116,7 @@ final class StoryText {
             case OUTBOX -> "waits in the outbox for " + message.destination() + why;
             case SCHEDULED -> "is scheduled";
             case RETRIES -> "waits for its next attempt in " + message.destination() + why;
-            case BLOCKED -> "waits behind an earlier message of its subject in " + message.destination();
+            case BLOCKED -> "waits behind an earlier message of its subject in " + message.destination() + why;
             case DEAD_LETTERS -> "waits for a person in " + message.destination() + why;
             case SAGAS, ACTIVE_SAGAS, STUCK_SAGAS, PROJECTIONS -> "waits";
         };

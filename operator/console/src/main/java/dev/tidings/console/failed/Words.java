@@ -48,6 +48,8 @@ public final class Words {
                 "The codec has failed for an hour. If its registry was away, replay the message. If the body is broken, discard it.";
             case "unencodable" ->
                 "The handler could not publish for an hour, because a codec has failed. Fix its registry or the event, and replay the message.";
+            case "predecessor-missing" ->
+                "The previous event of its subject has not arrived. A replay goes on without that event.";
             case "cancelled" -> "A person cancelled its retries. Replay it, or discard it.";
             default -> "";
         };

@@ -68,7 +68,7 @@ public final class StoryWords {
     public static Tone tone(Waiting waiting) {
         var message = waiting.message();
         if (message.place() == Place.DEAD_LETTERS) return Tone.ERROR;
-        return message.why() != null || message.place() == Place.BLOCKED ? Tone.WARNING : Tone.INFO;
+        return message.why() != null ? Tone.WARNING : Tone.INFO;
     }
 
     /** Returns the page that shows the waiting message. */

@@ -14,13 +14,11 @@ record Blockers(String queue, List<String> numbers) {
 
     /** Selects the first message of each subject that has waiting ones, as the function {@code troubles} does. */
     private static final String FIRST = """
-        select first.id
-          from (select queue, subject, min(least(nullif(time, 'epoch'), came_at)) as since
-                  from (select queue, subject, time, came_at from {schema}.unhandled where state = 'BEHIND' and queue = ?
-                         order by subject, id limit ?) behind group by queue, subject) chain,
-               lateral (select id, state from {schema}.unhandled
-                         where queue = chain.queue and subject between chain.subject and chain.subject and blocks
-                           and state <> 'DISCARDED' order by subject, id limit 1) first
+        select distinct first.id
+          from (select queue, subject, publisher, min(least(nullif(time, 'epoch'), came_at)) as since
+                  from (select queue, subject, publisher, time, came_at from {schema}.unhandled where state = 'BEHIND' and queue = ?
+                         order by subject, publisher limit ?) behind group by queue, subject, publisher) chain,
+               {schema}.unhandled_first(chain.queue, chain.subject, chain.publisher) first
          where first.state = ? and (first.state = 'DEAD' or since < now() - interval '10 minutes') limit ?""";
 
     static Blockers of(Tables tables, Tables.Found queue, String state) throws SQLException {

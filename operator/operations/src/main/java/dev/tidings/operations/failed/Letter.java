@@ -41,8 +41,10 @@ public record Letter(DeadLetter facts, long version) {
     private static final int SLICE_BYTES = 1 << 20;
 
     private static final String BEHIND = """
-          from {schema}.unhandled where state = 'BEHIND' and queue = ? and subject = ? and id > ?
-         order by queue, subject, id limit ?""";
+          from {schema}.unhandled, (select publisher, stamp, id from {schema}.unhandled where id = ?) letter (source_of, stamp_of, id_of)
+         where state = 'BEHIND' and queue = ? and subject = ? and (stamp, id) > (stamp_of, id_of)
+           and (source_of = '' or publisher in ('', source_of))
+         order by queue, subject, publisher, stamp, id limit ?""";
     private static final int BEHIND_LISTED = 10;
 
     /**
@@ -120,11 +122,11 @@ public record Letter(DeadLetter facts, long version) {
                 service.query(
                         "select " + UnhandledColumns.ALL + BEHIND,
                         UnhandledColumns::waiting,
+                        facts.id(),
                         queue,
                         subject,
-                        facts.id(),
                         BEHIND_LISTED),
-                service.query(count, row -> row.getLong(1), queue, subject, facts.id(), Rows.COUNTED)
+                service.query(count, row -> row.getLong(1), facts.id(), queue, subject, Rows.COUNTED)
                         .getFirst());
     }
 

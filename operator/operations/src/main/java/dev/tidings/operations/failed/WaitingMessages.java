@@ -39,7 +39,7 @@ public record WaitingMessages(
                   order by attempts > ended, due_at limit share)
                 union all
                 (select * from {schema}.unhandled where state = 'BEHIND' and queue = q.name
-                  order by subject, id limit share)) u)
+                  order by subject, publisher, stamp, id limit share)) u)
         """;
 
     /** Returns the queues with waiting messages, and the larger count of their two states, up to the share. */
@@ -49,7 +49,7 @@ public record WaitingMessages(
                    (select count(*) from (select from {schema}.unhandled where state = 'RETRY' and queue = q.name
                                            order by last_failure, id limit share) retries),
                    (select count(*) from (select from {schema}.unhandled where state = 'BEHIND' and queue = q.name
-                                           order by subject, id limit share) behind)) as size
+                                           order by subject, publisher, stamp, id limit share) behind)) as size
           from given, unnest(queues) q (name)""";
 
     private static final String LIST = "select " + UnhandledColumns.ALL
@@ -62,11 +62,8 @@ public record WaitingMessages(
     private static final String STATUS = SEEN + """
         , judged as materialized (
             select id, state, attempts > ended as has_begun, came_at,
-                   (state = 'BEHIND' or due_at < now() - interval '1 minute') and (leads or not blocks or (
-                       select before.id from {schema}.unhandled before
-                        where before.queue = s.queue and before.subject between s.subject and s.subject and before.blocks
-                          and before.state <> 'DISCARDED' and before.id < s.id
-                        order by before.subject desc, before.id desc limit 1) is null) as is_stuck
+                   (state = 'BEHIND' and waits_until is null or due_at < now() - interval '1 minute')
+                   and (leads or not blocks or {schema}.unhandled_before(queue, subject, publisher, stamp, id) is null) as is_stuck
               from seen s where {filter})
         select count(*) filter (where state = 'RETRY' and not has_begun), count(*) filter (where state = 'RETRY' and has_begun),
                count(*) filter (where state = 'BEHIND'), count(*) filter (where is_stuck),

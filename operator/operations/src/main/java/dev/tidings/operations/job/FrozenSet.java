@@ -89,11 +89,7 @@ final class FrozenSet {
         select given.id from unnest(?::bigint[]) given (id),
                lateral (select * from {schema}.unhandled where id = given.id limit 1) u
          where u.state = 'RETRY' and u.ended = 0 and u.replay is not null
-           and (u.leads or not u.blocks or (
-                   select before.id from {schema}.unhandled before
-                    where before.queue = u.queue and before.subject between u.subject and u.subject and before.blocks
-                      and before.state <> 'DISCARDED' and before.id < u.id
-                    order by before.subject desc, before.id desc limit 1) is null)
+           and (u.leads or not u.blocks or {schema}.unhandled_before(u.queue, u.subject, u.publisher, u.stamp, u.id) is null)
          limit 1""";
 
     private static final String FIRST_BLOCKING = """

@@ -33,6 +33,8 @@ record QueueTables(Service service, String queue) {
             "service_dropped where queue",
             "announcement where queue",
             "subscription_pause where queue",
+            "queue_start where queue",
+            "queue_turn where queue",
             "inbox_consumer where consumer");
 
     private static final String HAS_TOPOLOGY =

@@ -6,6 +6,7 @@ import dev.tidings.internal.text.OrderKey;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.story.Trace.Table;
+import dev.tidings.postgres.internal.inbox.UnhandledColumns;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.postgres.internal.monitoring.Unfinished;
 import dev.tidings.spi.store.Backlog.Place;
@@ -60,10 +61,11 @@ final class WaitingRows {
             0 as attempts, null::text as why, null::bigint as number""", "due_at, seq", SCHEDULED_BY_ID);
 
     /** A discarded message has no place. */
-    private static final WaitingRows FAILED = new WaitingRows("unhandled", """
+    private static final WaitingRows FAILED =
+            new WaitingRows("unhandled", """
             case state when 'RETRY' then 'RETRIES' when 'BEHIND' then 'BLOCKED' when 'DEAD' then 'DEAD_LETTERS' end as place,
             queue as destination, came_at as since, nullif(due_at, 'infinity') as due, attempts,
-            reason || ': ' || left(coalesce(detail, ''), 1000) as why, id as number""", "id desc", FAILED_BY_ID);
+            {why} as why, id as number""".replace("{why}", UnhandledColumns.WHY), "id desc", FAILED_BY_ID);
 
     private final String table;
     private final String order;

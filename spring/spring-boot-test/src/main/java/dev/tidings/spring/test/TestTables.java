@@ -18,6 +18,8 @@ final class TestTables {
     /** These hold the work of a test. The other tables hold the leases and positions of the running context. */
     static final List<String> CLEARED = List.of(
             "outbox",
+            "outbox_link",
+            "outbox_subject",
             "outbox_route",
             "outbox_unrouted",
             "scheduled",
@@ -43,11 +45,15 @@ final class TestTables {
 
     /** One statement has one snapshot, so it cannot miss work that moves between tables. Failures have a key. */
     private static final String FINDINGS = """
-        with message as (
+        with stored as (
             select *, concat(coalesce(type, 'a message'), ' id=', message_id, ' in ', queue) as name,
                    concat(reason, ': ', detail, case when strpos(detail, exception) = 0 then ' (' || exception || ')' end) as why,
-                   state = 'RETRY' and (due_at <= clock_timestamp() or attempts > ended or reason = 'postponed') as is_busy
-              from {schema}.unhandled where state <> 'DISCARDED' order by id)
+                   state = 'RETRY' and (due_at <= clock_timestamp() or attempts > ended or reason = 'postponed') as is_due
+              from {schema}.unhandled where state <> 'DISCARDED'),
+        message as (
+            select *, is_due or (state = 'BEHIND' and (queue, subject) not in (
+                       select queue, subject from stored where blocks and state <> 'BEHIND' and is_due is not true)) as is_busy
+              from stored order by id)
         select concat(type, ' id=', message_id, ' is in the outbox', ': ' || reason) as text, '' as queue, '' as loop,
                case when given_up_at is not null then concat('outbox ', lane, ' ', id) end as key
           from {schema}.outbox

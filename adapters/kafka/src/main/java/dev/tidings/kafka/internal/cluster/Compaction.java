@@ -28,6 +28,7 @@ public final class Compaction {
     private final Cluster cluster;
     private final Set<String> meant = new ConcurrentSkipListSet<>();
     private final Set<String> ownQueues = ConcurrentHashMap.newKeySet();
+    private final Set<String> found = ConcurrentHashMap.newKeySet();
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private volatile Topology checked = Topology.empty();
 
@@ -37,6 +38,11 @@ public final class Compaction {
 
     public void allow(Collection<String> topics) {
         meant.addAll(topics);
+    }
+
+    /** Knows the topics that this service allows, and those of its queues whose settings it has read. */
+    boolean isCompacted(String topic) {
+        return meant.contains(topic) || found.contains(topic);
     }
 
     /** Also warns in the log of a service whose health nobody reads. */
@@ -77,6 +83,7 @@ public final class Compaction {
         topics.removeIf(
                 name -> !settings.containsKey(name) || !settings.get(name).hasPolicy("compact"));
         if (topics.isEmpty()) return Optional.empty();
+        found.addAll(topics);
         var subject = topics.size() == 1
                 ? "its topic " + topics.first() + " is"
                 : "its topics " + String.join(", ", topics) + " are";

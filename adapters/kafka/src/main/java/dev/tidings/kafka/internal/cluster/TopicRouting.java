@@ -1,6 +1,7 @@
 package dev.tidings.kafka.internal.cluster;
 
 import dev.tidings.internal.broker.Routing;
+import dev.tidings.internal.subscription.Reach;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.registry.Registry;
@@ -43,6 +44,11 @@ public final class TopicRouting implements Routing {
         if (patterns.all().contains(routingKey)) return Reach.QUEUE;
         for (var pattern : patterns.all()) if (Registry.matches(pattern, routingKey)) return Reach.QUEUE;
         return Reach.NO_QUEUE;
+    }
+
+    @Override
+    public boolean mayDrop(String topic) {
+        return cluster.compaction().isCompacted(topic);
     }
 
     /** Images of Kafka come with a fixed id of the cluster, but the id of a topic is random. */

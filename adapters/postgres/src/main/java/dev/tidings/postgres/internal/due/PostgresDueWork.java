@@ -20,7 +20,12 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The search of one instance for work that is due. Thread-safe. */
 public final class PostgresDueWork implements DueWork {
-    private static final String FIND = "select * from {schema}.store_due_work(?, ?, ?, ?, ?, ?)";
+    private static final String FIND = """
+        select w.*,
+               array(select t.queue from {schema}.queue_turn t
+                      where t.queue = any(own.queues) and (t.needed_until > now() or cardinality(t.unproven) > 0)) as in_turns,
+               (select (sum(s.oldest) % 1e18)::bigint from {schema}.queue_start s where s.queue = any(own.queues)) as starts
+          from (select ?::text[]) own (queues), {schema}.store_due_work(own.queues, ?, ?, ?, ?, ?) w""";
     private static final Found NOTHING = new Found(Set.of(), false, false, false);
 
     private final Database database;
@@ -76,6 +81,8 @@ public final class PostgresDueWork implements DueWork {
                 queues,
                 earlier.sagas() || row.getBoolean("has_sagas"),
                 earlier.schedule() || row.getBoolean("has_scheduled"),
-                row.getBoolean("has_outbox"));
+                row.getBoolean("has_outbox"),
+                Set.of((String[]) row.getArray("in_turns").getArray()),
+                row.getLong("starts"));
     }
 }

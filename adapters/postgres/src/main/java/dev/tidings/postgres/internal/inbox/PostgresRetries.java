@@ -29,11 +29,9 @@ public final class PostgresRetries implements Retries {
                count(*) filter (where is_stuck),
                count(*) filter (where is_stuck and attempts > ended),
                (extract(epoch from clock_timestamp() - min(came_at)) * 1000)::bigint
-          from (select u.*, (state = 'BEHIND' or due_at < clock_timestamp() - interval '1 minute')
-                       and (not blocks or first.id is not null) as is_stuck
-                  from (select * from {schema}.unhandled where state in ('RETRY', 'BEHIND') and {filter}) u
-                  left join (select min(id) as id from {schema}.unhandled where blocks and state <> 'DISCARDED'
-                              group by queue, subject) first on first.id = u.id) waiting""";
+          from (select u.*, (state = 'BEHIND' and waits_until is null or due_at < clock_timestamp() - interval '1 minute')
+                       and (not blocks or {schema}.unhandled_before(queue, subject, publisher, stamp, id) is null) as is_stuck
+                  from {schema}.unhandled u where state in ('RETRY', 'BEHIND') and {filter}) waiting""";
 
     /** Skips messages whose attempt is running. */
     private static final String RETRY_NOW = """

@@ -2,6 +2,7 @@ package dev.tidings.postgres.internal.inbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.ChainPlace;
 import dev.tidings.internal.store.Claimed;
 import dev.tidings.internal.store.DeadLetterRecords;
 import dev.tidings.internal.store.DueWork;
@@ -38,6 +39,7 @@ public final class PostgresReturns implements Returns {
 
     private static final String CLAIM = """
         select id, claim, attempts, attempts - 1 - ended as deaths, queue, source, message_id, time, type, subject, correlation_id, blocks,
+               publisher, stamp, predecessor_id is not null and reason is null as is_overdue,
                exchange, routing_key, properties, coalesce(edited_body, body) as body,
                ceil(extract(epoch from clock_timestamp() - awaits_version_since) * 1000)::bigint as awaits_version_ms,
                {schema}.inbox_knows(queue, source, message_id) as handled
@@ -205,7 +207,8 @@ public final class PostgresReturns implements Returns {
                             rows.getInt("attempts"),
                             rows.getInt("deaths"),
                             rows.getBoolean("handled"),
-                            millis(rows, "awaits_version_ms")));
+                            millis(rows, "awaits_version_ms"),
+                            rows.getBoolean("is_overdue")));
             }
             return claims;
         }
@@ -231,7 +234,8 @@ public final class PostgresReturns implements Returns {
                 row.getString("type"),
                 row.getString("subject"),
                 row.getString("correlation_id"),
-                row.getBoolean("blocks"));
+                row.getBoolean("blocks"),
+                new ChainPlace(row.getString("publisher"), row.getLong("stamp")));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.tidings.postgres.internal.inbox;
 
 import dev.tidings.internal.store.Claimed;
+import dev.tidings.internal.store.FollowerRecords;
+import dev.tidings.internal.store.FollowerRecords.Follower;
 import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.postgres.internal.jdbc.Database;
@@ -15,6 +17,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The storage of messages that have not taken effect, in {@code unhandled}. */
@@ -28,12 +31,20 @@ public final class PostgresUnhandled implements UnhandledMessages {
         insert into {schema}.unhandled
                (state, due_at, attempts, ended, first_failure, last_failure, awaits_version_since, reason, detail, exception, stack,
                 queue, source, message_id, time, type, subject, correlation_id, blocks,
-                exchange, routing_key, properties, body, claim)
+                exchange, routing_key, properties, body, publisher, stamp, predecessor_id, waits_until, claim)
         select ?, clock_timestamp() + ? * interval '1 ms', ?, ?, ?::timestamptz, ?::timestamptz, ?::timestamptz, ?, ?, ?, ?,
-               ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::jsonb, ?, (random() * 2 ^ 52)::bigint
+               ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::jsonb, ?, ?,
+               coalesce(nullif(?, 0), (select u.stamp from {schema}.unhandled u
+                                        where u.queue = ? and u.subject = ? and u.blocks and u.state <> 'DISCARDED'
+                                        order by u.stamp desc, u.id desc limit 1), 0),
+               awaited.id, case when awaited.id is not null then clock_timestamp() + ? * interval '1 ms' end,
+               (random() * 2 ^ 52)::bigint
+          from (select case when {schema}.unhandled_must_await(?, ?, ?, ?, ?) then ? end as id offset 0) awaited
+
          where not {schema}.inbox_knows(?, ?, ?)
-        on conflict (queue, source, message_id) do nothing
-        returning id, claim""";
+        on conflict (queue, source, message_id) do nothing""";
+
+    private static final String NEXT = "select {schema}.unhandled_next(?, ?, 0)";
 
     /** Only once, so that the deaths of a poison message are counted afterwards. */
     private static final String TAKE_OVER = """
@@ -46,18 +57,21 @@ public final class PostgresUnhandled implements UnhandledMessages {
 
     /** A body that nobody could read does not prove that another body with its id is a duplicate. */
     private static final String FREE_ID = """
-            update {schema}.unhandled set source = null, message_id = null, time = null
+            update {schema}.unhandled set source = null, message_id = null, time = null, blocks = false
              where queue = ? and source = ? and message_id = ? and body <> ?
                and due_at is null and reason in ('invalid-data', 'malformed', 'too-large', 'too-deep')""";
 
     /** With this lock, ids of a subject rise in the order of the commits. */
     private static final String ALONE = "select {schema}.lock_subject(?, ?)";
 
-    private static final String IS_BLOCKED = "select {schema}.unhandled_is_blocked(?, ?)";
+    private static final String IS_BLOCKED =
+            "select {schema}.unhandled_before(?, ?, ?, %1$d, %1$d) is not null".formatted(Long.MAX_VALUE);
 
     private final Database database;
     private final Sequences sequences;
     private final String store;
+    private final String storeAll;
+    private final String next;
     private final String takeOver;
     private final String freeId;
     private final String alone;
@@ -66,7 +80,9 @@ public final class PostgresUnhandled implements UnhandledMessages {
     public PostgresUnhandled(Database database, Schema schema, Sequences sequences) {
         this.database = database;
         this.sequences = sequences;
-        this.store = schema.in(STORE);
+        this.store = schema.in(STORE + " returning id, claim");
+        this.storeAll = schema.in(STORE);
+        this.next = schema.in(NEXT);
         this.takeOver = schema.in(TAKE_OVER);
         this.freeId = schema.in(FREE_ID);
         this.alone = schema.in(ALONE);
@@ -107,6 +123,27 @@ public final class PostgresUnhandled implements UnhandledMessages {
         });
     }
 
+    /** See {@link FollowerRecords#store}. */
+    boolean storeFollowers(List<Follower> followers) throws SQLException {
+        var first = followers.getFirst().message();
+        return inOrder(first, connection -> {
+            sequences.beforeDrawing(connection);
+            try (var statement = connection.prepareStatement(storeAll)) {
+                for (var each : followers) {
+                    bind(statement, each, KeptState.behind());
+                    statement.addBatch();
+                }
+                statement.executeBatch();
+            }
+            try (var statement = connection.prepareStatement(next)) {
+                bindSubject(statement, first);
+                try (var row = statement.executeQuery()) {
+                    return row.next() && row.getBoolean(1);
+                }
+            }
+        });
+    }
+
     @Override
     public boolean freeIdFor(UnhandledMessage corrected) throws SQLException {
         return database.call(connection -> freeId(connection, corrected));
@@ -136,6 +173,7 @@ public final class PostgresUnhandled implements UnhandledMessages {
     private boolean isBlocked(Connection connection, UnhandledMessage message) throws SQLException {
         try (var statement = connection.prepareStatement(isBlocked)) {
             bindSubject(statement, message);
+            statement.setString(3, message.place().publisher());
             try (var row = statement.executeQuery()) {
                 return row.next() && row.getBoolean(1);
             }
@@ -152,20 +190,45 @@ public final class PostgresUnhandled implements UnhandledMessages {
             throws SQLException {
         sequences.beforeDrawing(connection);
         try (var statement = connection.prepareStatement(store)) {
-            int i = state.bind(statement, 0);
-            var failure = state.failure();
-            var failedNow = failure == null ? null : "now";
-            statement.setString(++i, failedNow);
-            statement.setString(++i, failedNow);
-            statement.setString(++i, failure != null && failure.awaitsVersion() ? "now" : null);
-            i = state.bindFailure(statement, i);
-            i = bindMessage(statement, i, message);
-            bindKey(statement, i, message);
+            bind(statement, new Follower(message, null, Duration.ZERO), state);
             try (var row = statement.executeQuery()) {
                 if (row.next()) return new Claimed(row.getLong(1), row.getLong(2), message, 1, 0, false, null);
             }
         }
         return freeId(connection, message) ? insert(connection, message, state) : null;
+    }
+
+    private static void bind(PreparedStatement statement, Follower follower, KeptState state) throws SQLException {
+        int i = state.bind(statement, 0);
+        var failure = state.failure();
+        var failedNow = failure == null ? null : "now";
+        statement.setString(++i, failedNow);
+        statement.setString(++i, failedNow);
+        statement.setString(++i, failure != null && failure.awaitsVersion() ? "now" : null);
+        i = state.bindFailure(statement, i);
+        i = bindMessage(statement, i, follower.message());
+        i = bindPlace(statement, i, follower);
+        bindKey(statement, i, follower.message());
+    }
+
+    private static int bindPlace(PreparedStatement statement, int before, Follower follower) throws SQLException {
+        var message = follower.message();
+        var subject = message.blocks() ? StoredText.orNull(message.subject()) : null;
+        var predecessor = follower.predecessor();
+        var awaited = predecessor == null ? null : predecessor.id();
+        int i = before;
+        statement.setString(++i, message.place().publisher());
+        statement.setLong(++i, message.place().stamp());
+        statement.setString(++i, message.queue());
+        statement.setString(++i, subject);
+        statement.setLong(++i, follower.patience().toMillis());
+        statement.setString(++i, message.queue());
+        statement.setString(++i, message.place().publisher());
+        statement.setString(++i, subject);
+        statement.setString(++i, awaited);
+        statement.setLong(++i, predecessor == null ? 0 : predecessor.stamp());
+        statement.setString(++i, awaited);
+        return i;
     }
 
     private static int bindMessage(PreparedStatement statement, int before, UnhandledMessage message)

@@ -26,6 +26,13 @@ public final class UnhandledColumns {
         attempts, ended, replays, reason, detail, exception, first_failure, last_failure, discarded_at, discard_reason
         """;
 
+    /** An expression on a row of {@code unhandled}, named {@code r}, that says why it has not taken effect. */
+    public static final String WHY = """
+        case when r.state <> 'BEHIND' then r.reason || ': ' || left(coalesce(r.detail, ''), 1000)
+             else (select case when f.state = 'DEAD' then 'dead letter ' || f.id || ' holds it up'
+                               when f.id = r.id and r.predecessor_id is not null then 'its predecessor ' || r.predecessor_id || ' is not done yet' end
+                     from {schema}.unhandled_first(r.queue, r.subject, r.publisher) f) end""";
+
     private UnhandledColumns() {}
 
     static KeptMessage message(ResultSet row) throws SQLException {

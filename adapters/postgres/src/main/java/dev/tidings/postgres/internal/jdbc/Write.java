@@ -6,7 +6,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A statement that can share a round trip with others.
  *
  * @param failure says what a failure of this statement means, for people
- * @param answer set for an insert that returns one number or null
+ * @param answer set for an insert that returns a row
  */
 public record Write(
         String sql,
@@ -23,10 +22,23 @@ public record Write(
         @Nullable Answer answer) {
 
     /**
-     * @param returned gets the number, if there is one
+     * @param returned reads the row
      * @param committed runs if the write is sure to have committed
      */
-    public record Answer(LongConsumer returned, Runnable committed) {}
+    public record Answer(Reader returned, Runnable committed) {}
+
+    public interface Reader {
+        void read(ResultSet row) throws SQLException;
+    }
+
+    /** Sends any writes. Neighbours with the same SQL share a round trip. */
+    public static void sendAll(Connection connection, List<Write> writes) throws SQLException {
+        for (int from = 0, next; from < writes.size(); from = next) {
+            next = from + 1;
+            while (next < writes.size() && writes.get(next).sql.equals(writes.get(from).sql)) next++;
+            sendEqual(connection, writes.subList(from, next));
+        }
+    }
 
     /** Sends writes with the same SQL in one round trip. */
     public static void sendEqual(Connection connection, List<Write> writes) throws SQLException {
@@ -68,8 +80,6 @@ public record Write(
     }
 
     private void read(ResultSet rows) throws SQLException {
-        if (answer == null || !rows.next()) return;
-        long number = rows.getLong(1);
-        if (!rows.wasNull()) answer.returned().accept(number);
+        if (answer != null && rows.next()) answer.returned().read(rows);
     }
 }

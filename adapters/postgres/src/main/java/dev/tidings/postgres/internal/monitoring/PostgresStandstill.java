@@ -32,12 +32,9 @@ public final class PostgresStandstill {
     /** Begins with waiting messages, which are few or none, and finds the first one of their subject. */
     private static final String BLOCKED = """
         select b.queue, count(*), sum(b.waiting)::bigint
-          from (select queue, subject, count(*) as waiting from {schema}.unhandled where state = 'BEHIND'
-                 group by queue, subject) b
-         cross join lateral (select f.state from {schema}.unhandled f
-                              where f.queue = b.queue and f.subject between b.subject and b.subject
-                                and f.blocks and f.state <> 'DISCARDED'
-                              order by f.subject, f.id limit 1) first
+          from (select queue, subject, publisher, count(*) as waiting from {schema}.unhandled where state = 'BEHIND'
+                 group by queue, subject, publisher) b
+         cross join lateral {schema}.unhandled_first(b.queue, b.subject, b.publisher) first
          where first.state = 'DEAD'
          group by b.queue order by b.queue""";
 

@@ -3,6 +3,7 @@ package dev.tidings.postgres.internal.monitoring;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.text.OrderKey;
+import dev.tidings.postgres.internal.inbox.UnhandledColumns;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
@@ -36,13 +37,13 @@ public final class PostgresUnfinished {
         union all
         select case state when 'RETRY' then 'RETRIES' when 'BEHIND' then 'BLOCKED' else 'DEAD_LETTERS' end,
                message_id, correlation_id, type, subject, queue, came_at, due_at, attempts,
-               case when reason is not null then reason || ': ' || coalesce(detail, '') end
-          from {schema}.unhandled
+               {why}
+          from {schema}.unhandled r
          where state <> 'DISCARDED' and message_id is not null
            and (message_id in (select id from sought) or correlation_id in (select id from sought)
                 or subject in (select id from sought))
          order by since
-         limit 1000""";
+         limit 1000""".replace("{why}", UnhandledColumns.WHY);
 
     private final Database database;
     private final Schema schema;

@@ -14,62 +14,33 @@ import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sequences;
+import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.postgres.internal.jdbc.Write;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The writing side of the outbox. All messages of a call are inserted in one round trip. */
 public final class PostgresOutbox implements Outbox {
 
-    /**
-     * The transaction gets its own id before it draws the row's id, because arguments are evaluated first. So when
-     * somebody sees a row, each transaction that may still add a lower id to the lane already has its transaction id.
-     */
-    private static final String INSERT = """
-        insert into {schema}.outbox
-               (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                media_type, correlation_id, traceparent, tracestate, body, headers)
-        values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
-                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::json)""";
-
-    /** As {@link #INSERT}. Returning a column would need a further right. */
-    private static final String RESERVE = """
-        with verdict as (
-            select {schema}.outbox_is_next(case when pg_postmaster_start_time() = ? then ? end, ?, ?::regclass, ?, ?, ?))
-        insert into {schema}.outbox
-               (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                media_type, correlation_id, traceparent, tracestate, body, headers, ticket, reserved_until)
-        values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
-                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::json, ?,
-                case when (table verdict) then clock_timestamp() + interval '%d ms' end)
-        returning case when (table verdict) then currval(?::regclass) end""".formatted(LASTS.toMillis());
-
-    /** As {@link #RESERVE}, but a row that its instance must not send is reserved too. Its id returns negative. */
-    private static final String WITHHOLD = """
-        with verdict as (
-            select case when ? then {schema}.outbox_is_next(case when pg_postmaster_start_time() = ? then ? end,
-                                                            ?, ?::regclass, ?, ?, ?) end)
-        insert into {schema}.outbox
-               (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
-                media_type, correlation_id, traceparent, tracestate, body, headers, ticket, reserved_until)
-        values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
-                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::json, ?, clock_timestamp() + interval '%d ms')
-        returning case when (table verdict) then 1 else -1 end * currval(?::regclass)""".formatted(LASTS.toMillis());
+    private static final String LOCK_SUBJECTS = "select {schema}.outbox_lock_subjects(?, ?)";
 
     private final Database database;
     private final PostgresLanes lanes;
-    private final String insert;
-    private final String reserve;
-    private final String withhold;
+    private final Schema schema;
+    private final Map<OutboxInsert, String> inserts = new ConcurrentHashMap<>();
+    private final String lockSubjects;
     private final String find;
     private final String settle;
     private final Sequences checked;
@@ -79,9 +50,8 @@ public final class PostgresOutbox implements Outbox {
         this.database = database;
         this.lanes = lanes;
         this.checked = checked;
-        this.insert = schema.in(INSERT);
-        this.reserve = schema.in(RESERVE);
-        this.withhold = schema.in(WITHHOLD);
+        this.schema = schema;
+        this.lockSubjects = schema.in(LOCK_SUBJECTS);
         this.find = schema.in("select * from {schema}.outbox_find(?, ?)");
         this.settle = schema.in("select {schema}.outbox_settle(?, ?, ?, ?, ?, ?)");
         for (int lane = 0; lane < Lane.COUNT; lane++) sequences[lane] = schema.in("{schema}.outbox_id_") + lane;
@@ -89,38 +59,77 @@ public final class PostgresOutbox implements Outbox {
 
     @Override
     public void add(Connection transaction, List<PendingMessage> messages) throws SQLException {
-        var writes = new ArrayList<Write>(messages.size());
+        var writes = locksFor(messages);
         for (var each : messages)
-            writes.add(new Write(insert, (statement, before) -> bind(statement, before, each), failureOf(each), null));
+            writes.add(new Write(
+                    sqlOf(each, null),
+                    (statement, before) -> bindRow(statement, bindLink(statement, before, each), each),
+                    failureOf(each),
+                    null));
         insert(transaction, writes);
     }
 
     @Override
     public void reserve(Connection transaction, List<Reservation> messages) throws SQLException {
         var server = lanes.reservingOn();
+        var pending = messages.stream().map(Reservation::message).toList();
         if (server == null) {
-            add(transaction, messages.stream().map(Reservation::message).toList());
+            add(transaction, pending);
             return;
         }
-        var writes = new ArrayList<Write>(messages.size());
+        var writes = locksFor(pending);
         for (var each : messages)
             writes.add(new Write(
-                    each.purpose() == Purpose.SEND ? reserve : withhold,
+                    sqlOf(each.message(), each.purpose()),
                     (statement, before) -> bind(statement, before, each, server),
                     failureOf(each.message()),
-                    new Write.Answer(id -> note(each, id), each::committed)));
+                    new Write.Answer(row -> note(each, row), each::committed)));
         insert(transaction, writes);
     }
 
-    private static void note(Reservation reservation, long returned) {
-        if (returned > 0) reservation.grant(returned);
-        else reservation.withhold(-returned);
+    private String sqlOf(PendingMessage message, @Nullable Purpose purpose) {
+        return inserts.computeIfAbsent(OutboxInsert.of(message, purpose), form -> schema.in(form.sql()));
+    }
+
+    /** An insert locks its own subject. Several subjects need a statement before, which locks them in one order. */
+    private List<Write> locksFor(List<PendingMessage> messages) {
+        var writes = new ArrayList<Write>(messages.size() + 1);
+        var linked = messages.stream().filter(PostgresOutbox::linksNow).toList();
+        if (linked.stream()
+                .allMatch(
+                        each -> Objects.equals(each.subject(), linked.getFirst().subject()))) return writes;
+        HeldWrites.Binding binding = (statement, before) -> {
+            var connection = statement.getConnection();
+            statement.setArray(
+                    before + 1,
+                    SqlArrays.of(
+                            connection,
+                            "text",
+                            linked,
+                            each -> each.message().properties().appId()));
+            statement.setArray(before + 2, SqlArrays.of(connection, "text", linked, PendingMessage::subject));
+            return before + 2;
+        };
+        writes.add(new Write(lockSubjects, binding, failureOf(linked.getFirst()), null));
+        return writes;
+    }
+
+    private static boolean linksNow(PendingMessage message) {
+        return message.linking() != null && !message.linking().isAtCommit();
+    }
+
+    private static void note(Reservation reservation, ResultSet row) throws SQLException {
+        long id = row.getLong(1);
+        var link = row.getString(2);
+        if (link != null) reservation.link(link);
+        if (id > 0) reservation.grant(id);
+        else if (id < 0) reservation.withhold(-id);
     }
 
     private void insert(Connection transaction, List<Write> writes) throws SQLException {
         checked.beforeDrawing(transaction);
         var held = HeldWrites.of(transaction);
-        if (held == null) Write.sendEqual(transaction, writes);
+        if (held == null) Write.sendAll(transaction, writes);
         else writes.forEach(held::add);
     }
 
@@ -167,22 +176,36 @@ public final class PostgresOutbox implements Outbox {
             throws SQLException {
         var pending = wanted.message();
         int lane = Reservation.lane(pending);
-        int i = before;
-        if (wanted.purpose() != Purpose.SEND) statement.setBoolean(++i, wanted.purpose() == Purpose.SEND_OR_WITHHOLD);
-        SqlTimes.setTime(statement, ++i, server.startedAt());
-        statement.setLong(++i, server.id());
-        statement.setShort(++i, (short) lane);
-        statement.setString(++i, sequences[lane]);
-        statement.setString(++i, pending.subject());
-        statement.setLong(++i, wanted.firstTicket());
-        statement.setLong(++i, wanted.ticket());
-        i = bind(statement, i, pending);
+        int i = bindLink(statement, before, pending);
+        if (wanted.purpose() != Purpose.WITHHOLD) {
+            SqlTimes.setTime(statement, ++i, server.startedAt());
+            statement.setLong(++i, server.id());
+            statement.setShort(++i, (short) lane);
+            statement.setString(++i, sequences[lane]);
+            statement.setString(++i, pending.subject());
+            statement.setLong(++i, wanted.firstTicket());
+            statement.setLong(++i, wanted.ticket());
+        }
+        i = bindRow(statement, i, pending);
         statement.setLong(++i, wanted.ticket());
         statement.setString(++i, sequences[lane]);
         return i;
     }
 
-    private int bind(PreparedStatement statement, int before, PendingMessage pending) throws SQLException {
+    private static int bindLink(PreparedStatement statement, int before, PendingMessage pending) throws SQLException {
+        if (!linksNow(pending)) return before;
+        var message = pending.message();
+        int i = before;
+        statement.setString(++i, message.properties().appId());
+        statement.setString(++i, pending.subject());
+        statement.setString(++i, message.properties().messageId());
+        statement.setString(++i, message.exchange());
+        statement.setString(++i, message.routingKey());
+        statement.setBoolean(++i, Objects.requireNonNull(pending.linking()).hasNewId());
+        return i;
+    }
+
+    private int bindRow(PreparedStatement statement, int before, PendingMessage pending) throws SQLException {
         var message = pending.message();
         var properties = message.properties();
         var id = Objects.requireNonNull(properties.messageId(), "messageId");
@@ -204,6 +227,8 @@ public final class PostgresOutbox implements Outbox {
         statement.setString(++i, (String) properties.headers().get(Correlation.TRACESTATE));
         statement.setBytes(++i, message.body());
         statement.setString(++i, OutboxHeaders.json(properties));
+        var linking = pending.linking();
+        if (linking != null && linking.isAtCommit()) statement.setBoolean(++i, linking.hasNewId());
         return i;
     }
 }

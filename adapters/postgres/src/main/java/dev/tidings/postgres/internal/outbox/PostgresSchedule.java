@@ -23,8 +23,8 @@ public final class PostgresSchedule implements Schedule {
     private static final String ADD = """
         insert into {schema}.scheduled
                (source, message_id, due_at, lane, subject, must_route, exchange, routing_key, type, time,
-                media_type, correlation_id, traceparent, tracestate, body, headers)
-        values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::json)
+                media_type, correlation_id, traceparent, tracestate, body, headers, is_linked)
+        values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::json, ?)
         on conflict do nothing""";
 
     private static final String CANCEL = "select {schema}.scheduled_cancel(?, ?)";
@@ -79,6 +79,7 @@ public final class PostgresSchedule implements Schedule {
             statement.setString(++i, properties.text(Correlation.TRACESTATE));
             statement.setBytes(++i, message.body());
             statement.setString(++i, OutboxHeaders.json(properties));
+            statement.setBoolean(++i, pending.linking() != null);
             return statement.executeUpdate() == 1;
         }
     }

@@ -64,6 +64,7 @@ public final class BrokerClient implements Broker {
                 reader.tags(),
                 new PostgresQueueReaders(database, statements, this),
                 prefetches,
+                reader.turns(),
                 writer,
                 DeclaredTypes.IGNORED,
                 HostedService.Host.INDIFFERENT,

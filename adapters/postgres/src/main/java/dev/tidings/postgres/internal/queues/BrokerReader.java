@@ -3,6 +3,7 @@ package dev.tidings.postgres.internal.queues;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.broker.ReaderTags;
+import dev.tidings.internal.broker.Turns;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.queues.BrokerConsumer.Claim;
@@ -40,6 +41,7 @@ final class BrokerReader implements BackgroundTask.Pass {
     private final BrokerTopology topology;
     private final List<BrokerConsumption> consumptions = new CopyOnWriteArrayList<>();
     private final ReaderTags tags = new ReaderTags();
+    private final Turns turns = new Turns();
     private final BackgroundTask task;
     private volatile boolean hasOrphans;
     private @Nullable Long lingersUntil; // for the task's thread
@@ -62,6 +64,10 @@ final class BrokerReader implements BackgroundTask.Pass {
 
     ReaderTags tags() {
         return tags;
+    }
+
+    Turns turns() {
+        return turns;
     }
 
     BrokerTopology topology() {
@@ -169,7 +175,8 @@ final class BrokerReader implements BackgroundTask.Pass {
             var id = tags.of(consumption.name())
                     .map(PostgresQueueReaders::newConsumerId)
                     .orElseGet(UUID::randomUUID);
-            var request = consumption.request(session, id, topology.isOrdered(consumption.name()));
+            var request = consumption.request(
+                    session, id, topology.isOrdered(consumption.name()) || turns.isTaken(consumption.name()));
             var queue = database.callOn(connection, open -> statements.subscribe(open, request));
             if (queue == null) {
                 state.report(about(consumption), "its queue or its exchange does not exist", "Declare it");

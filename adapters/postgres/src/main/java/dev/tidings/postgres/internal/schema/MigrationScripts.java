@@ -49,7 +49,9 @@ public final class MigrationScripts {
             "V30__routes.sql",
             "V31__audit_evidence.sql",
             "V32__work_due.sql",
-            "V33__one_stop.sql");
+            "V33__one_stop.sql",
+            "V34__links.sql",
+            "V35__followers.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

@@ -64,7 +64,12 @@ public final class StoreTables {
             "archive_place",
             "archive_loss",
             "archive_outside",
-            "operator_note");
+            "operator_note",
+            "outbox_subject",
+            "outbox_link",
+            "queue_start",
+            "queue_turn",
+            "queue_holder");
 
     private StoreTables() {}
 }

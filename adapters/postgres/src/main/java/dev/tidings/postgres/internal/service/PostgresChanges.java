@@ -43,7 +43,8 @@ public final class PostgresChanges implements ChangeRecords {
         insert into {schema}.unhandled (queue, {columns})
         select ?, {columns} from {schema}.unhandled where id = any(?::bigint[]) order by id
             on conflict do nothing returning id""".replace("{columns}", """
-        state, source, message_id, time, type, subject, correlation_id, blocks, due_at, attempts, ended, replays, came_at,
+        state, source, message_id, time, type, subject, correlation_id, blocks, publisher, stamp, predecessor_id, waits_until,
+                due_at, attempts, ended, replays, came_at,
         first_failure, last_failure, reason, awaits_version_since, detail, exception, stack, exchange, routing_key,
         properties, body, edited_body, discarded_at, discard_reason""");
 

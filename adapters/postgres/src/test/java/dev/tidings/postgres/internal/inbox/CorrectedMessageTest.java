@@ -36,7 +36,14 @@ class CorrectedMessageTest {
     private final List<Integer> attempts = new CopyOnWriteArrayList<>();
 
     @ParameterizedTest
-    @CsvSource({"once, false", "once, true", "at least once, false", "ordered, true", "in memory, false"})
+    @CsvSource({
+        "once, false",
+        "once, true",
+        "at least once, false",
+        "ordered, false",
+        "ordered, true",
+        "in memory, false"
+    })
     void the_corrected_message_is_handled_and_the_letter_stays(String mode, boolean isDiscarded) {
         var seats = Subscription.of("seats")
                 .retry(Backoff.fixed(Duration.ofMillis(1)))

@@ -219,7 +219,7 @@ class InboxTest {
                         PublishOptions.none().time(Instant.now().minus(11, ChronoUnit.DAYS)));
         tidings.publisher()
                 .publish(
-                        new Moved("chair", 2),
+                        new Moved("table", 2),
                         PublishOptions.none().time(Instant.now().minus(9, ChronoUnit.DAYS)));
 
         await().until(() -> handled.get() == 1 && world.deadLetters() == 1);

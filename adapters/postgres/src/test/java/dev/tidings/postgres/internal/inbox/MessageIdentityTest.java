@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.Ordering;
 import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
@@ -123,11 +124,14 @@ class MessageIdentityTest {
     @Test
     void copies_that_two_instances_handle_at_once_take_effect_once() {
         var both = new CountDownLatch(2);
-        var meeting = Subscription.of(QUEUE).concurrency(1).on(Moved.class, (message, tx) -> {
-            both.countDown();
-            both.await();
-            world.effect(tx::connection, "chair", "any");
-        });
+        var meeting = Subscription.of(QUEUE)
+                .ordered(Ordering.NONE)
+                .concurrency(1)
+                .on(Moved.class, (message, tx) -> {
+                    both.countDown();
+                    both.await();
+                    world.effect(tx::connection, "chair", "any");
+                });
         start(meeting);
         var tidings = start(meeting);
 

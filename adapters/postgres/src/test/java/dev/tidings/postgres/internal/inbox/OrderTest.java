@@ -91,7 +91,6 @@ class OrderTest {
         publish(tidings, List.of(new Moved("chair", 2), new Moved("table", 1)));
 
         awaitOrder("table", 1);
-        await().until(() -> unhandled("state = 'BEHIND'") == 1);
         assertThat(order("chair")).isEmpty();
         secondTry.countDown();
         awaitOrder("chair", 2);

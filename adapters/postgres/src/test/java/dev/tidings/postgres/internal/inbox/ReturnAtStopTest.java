@@ -33,7 +33,7 @@ class ReturnAtStopTest {
             throw new SQLException("a conflict, so the message waits here", "40001");
         });
         var tidings = world.start(withASlowCancel(), application -> application.subscribe(waiting));
-        tidings.publisher().publish(new Moved("piano", 1));
+        tidings.inTransaction(tx -> tx.publish(new Moved("piano", 1)));
         await().until(() -> !workers.isEmpty());
 
         tidings.stopConsuming();

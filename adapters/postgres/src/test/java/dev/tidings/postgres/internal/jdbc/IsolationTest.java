@@ -37,7 +37,6 @@ class IsolationTest {
 
     @Test
     void subjects_continue_on_a_pool_with_repeatable_read() throws Exception {
-        var tries = new AtomicInteger();
         var end = new CountDownLatch(1);
         Set<String> levels = ConcurrentHashMap.newKeySet();
         world.execute("alter table {schema}.unhandled"
@@ -45,19 +44,22 @@ class IsolationTest {
         try (var pool = repeatableRead()) {
             var tidings = world.start(application -> application
                     .store(PostgresStore.of(pool, world.schema()))
-                    .subscribe(Subscription.of(QUEUE).ordered().retry(SOON).on(Moved.class, (message, tx) -> {
-                        if (tries.incrementAndGet() == 1) throw new IllegalStateException("no");
-                        levels.add(level(tx.connection())); // takes a snapshot
-                        end.await();
-                        world.effect(
-                                tx::connection,
-                                "chair",
-                                String.valueOf(message.data().number()));
-                    })));
+                    .subscribe(Subscription.of(QUEUE)
+                            .ordered()
+                            .retry(SOON.attempts(10_000))
+                            .on(Moved.class, (message, tx) -> {
+                                if (message.data().number() == 1 && count("state = 'BEHIND'") == 0)
+                                    throw new IllegalStateException("no");
+                                levels.add(level(tx.connection())); // takes a snapshot
+                                end.await();
+                                world.effect(
+                                        tx::connection,
+                                        "chair",
+                                        String.valueOf(message.data().number()));
+                            })));
             tidings.inTransaction(tx -> tx.publish(new Moved("chair", 1)));
-            await().until(() -> levels.size() == 1);
             tidings.inTransaction(tx -> tx.publish(new Moved("chair", 2)));
-            await().until(() -> count("state = 'BEHIND'") == 1);
+            await().until(() -> levels.size() == 1);
             assertThat(count("level = 'read committed'"))
                     .as("of the store's own work")
                     .isEqualTo(2);

@@ -20,7 +20,6 @@ import dev.tidings.testkit.ForwardingBroker;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -107,7 +106,7 @@ class CommitterSendsTest {
         tidings.inTransaction(tx -> tx.publish(new Moved("chair", 2), options.id("relay")));
 
         await().untilAsserted(() -> assertThat(sent)
-                .filteredOn(each -> each.headers().equals(Map.of("x-tenant", "acme")))
+                .filteredOn(each -> "acme".equals(each.headers().get("x-tenant")))
                 .extracting(MessageProperties::messageId)
                 .contains("sender", "relay"));
     }

@@ -32,7 +32,10 @@ final class SchemaReference {
             new Subject("inbox", "The inbox, which detects duplicates.", "inbox"),
             new Subject("archive", "The archive of sent messages, for the audit and the repair.", "archive"),
             new Subject("schedule", "Scheduled and recurring messages.", "scheduled|recurrence"),
-            new Subject("retries", "Retries, dead letters and pauses.", "unhandled|(try_)?lock_subject|subscription"),
+            new Subject(
+                    "retries",
+                    "Retries, dead letters, pauses and the order of queues.",
+                    "unhandled|queue_|(try_)?lock_subject|subscription"),
             new Subject("sagas", "Sagas and their participants.", "saga"),
             new Subject("projections", "Projections of the event store.", "event_(project|definition|parked|backlogs)"),
             new Subject("events", "The event store.", "event"),

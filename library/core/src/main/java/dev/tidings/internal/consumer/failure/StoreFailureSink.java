@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.failure;
 
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.intake.InboundMessage;
+import dev.tidings.internal.consumer.intake.QueueOrder;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.internal.text.LogText;
@@ -15,9 +16,8 @@ import org.slf4j.LoggerFactory;
  * Stores failed messages in the database. Messages that the database cannot hold go to the broker.
  *
  * @param beyond for messages that the database can never hold
- * @param blocking whether a stored message holds up later ones of its subject
  */
-public record StoreFailureSink(UnhandledMessages messages, ReturnReader reader, FailureSink beyond, boolean blocking)
+public record StoreFailureSink(UnhandledMessages messages, ReturnReader reader, FailureSink beyond, QueueOrder order)
         implements FailureSink {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
@@ -29,7 +29,7 @@ public record StoreFailureSink(UnhandledMessages messages, ReturnReader reader, 
             reader.failed(claim, failure);
         } else {
             try {
-                messages.store(message.unhandled(blocking), failure);
+                messages.store(order.stored(message), failure);
             } catch (SQLException e) {
                 if (!DatabaseOutage.isUnstorable(e)) throw e;
                 log.error("the database cannot hold {}: {}", message, LogText.of(e));

@@ -1,5 +1,7 @@
 package dev.tidings.internal.consumer.intake;
 
+import dev.tidings.internal.store.EventLink;
+import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.store.Failure;
 import java.time.Instant;
 import java.util.Set;
@@ -36,6 +38,17 @@ public sealed interface Admission {
             var detail = "a version that has split this handler did only the part of " + String.join(", ", queues)
                     + ". Deploy that version again, and replay the message there. Or do the rest by hand, and discard it";
             return new Failure(attempts, "partly-handled", detail, null, null, null);
+        }
+    }
+
+    /** No handler runs: the event's predecessor has not come, and nobody has it. */
+    record PredecessorMissing(EventLink.Entry predecessor) implements Admission {
+
+        public Failure asFailure(int attempts) {
+            var detail = "its predecessor " + LogText.of(predecessor.id()) + ", published at " + predecessor.time()
+                    + " with the routing key " + LogText.of(predecessor.routingKey())
+                    + ", has not arrived. To go on without it, replay this event";
+            return new Failure(attempts, "predecessor-missing", detail, null, null, null);
         }
     }
 

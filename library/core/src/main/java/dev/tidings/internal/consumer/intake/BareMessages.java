@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.MessageProperties;
-import dev.tidings.Ordering;
 import dev.tidings.Subscription;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.store.Claimed;
@@ -49,7 +48,7 @@ public final class BareMessages {
     private static final String SPEC_VERSION = "specversion";
     private static final int LONGEST_TYPE = 255;
 
-    private final Subscription subscription;
+    private final QueueSubscription subscription;
     private final Lookup type;
     private final @Nullable Lookup id;
     private final @Nullable Lookup subject;
@@ -128,7 +127,7 @@ public final class BareMessages {
                     subscription,
                     id + " cannot be the id, because different messages share it. Take the id from a field, a header"
                             + " or the message-id.");
-        if (subject == null && subscription.ordering() != Ordering.NONE)
+        if (subject == null && subscription.isOrdered())
             throw refusal(
                     subscription,
                     "a bare message has no subject, so it has no order. Say where the subject is, with subjectFrom(…)"
@@ -302,7 +301,7 @@ public final class BareMessages {
         if (found == null) found = ForeignRecords.keyOf(incoming);
         var declared = handled.types().named(name);
         boolean isInData = declared != null && declared.declaresSubject() && declared.codec() == null;
-        if (found == null && !isInData && subscription.ordering() != Ordering.NONE && !hasMissedSubject.getAndSet(true))
+        if (found == null && !isInData && subscription.isOrdered() && !hasMissedSubject.getAndSet(true))
             log.warn(
                     "message without a subject has no order, {} type={} subject-from={}; this is logged once",
                     subscription.queue(),

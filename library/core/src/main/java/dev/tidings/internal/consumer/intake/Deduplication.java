@@ -31,13 +31,18 @@ public interface Deduplication {
     }
 
     /** Returns what is known about a message, and changes nothing. */
-    default DeduplicationResult lookUp(Message<?> message) throws InterruptedException {
+    default DeduplicationResult lookUp(InboundMessage inbound, Message<?> message) throws InterruptedException {
         return DeduplicationResult.UNSEEN;
     }
 
     /** Returns the messages that have not taken effect and wait for no other. */
-    default <T> List<T> unseen(List<T> items, Function<T, Message<?>> messageOf) throws InterruptedException {
+    default <T> List<T> unseen(List<T> items, Function<T, InboundMessage> inboundOf) throws InterruptedException {
         return items;
+    }
+
+    /** Stores those of a subject's linked deliveries that cannot be handled yet, and returns them unsettled. */
+    default List<InboundMessage> storeFollowers(List<InboundMessage> deliveries) throws InterruptedException {
+        return List.of();
     }
 
     /** Gives the messages that a handler publishes the same ids in each attempt, if the service wants that. */

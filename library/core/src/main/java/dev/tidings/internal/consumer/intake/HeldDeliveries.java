@@ -11,11 +11,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class HeldDeliveries {
 
     private final MessageReader reader;
-    private final WayBack wayBack;
     private final Runnable emptied;
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicInteger adopted = new AtomicInteger();
     private final Set<InboundMessage.FromBroker> redelivered = new LinkedHashSet<>(); // guarded by this
+    private volatile WayBack wayBack;
+    private volatile boolean areLeaving;
     private volatile boolean recalled;
     private volatile boolean stalled;
 
@@ -27,8 +28,8 @@ public final class HeldDeliveries {
     }
 
     /** Holds a delivery until its message has {@linkplain InboundMessage#ended() ended}. */
-    public InboundMessage add(Delivery delivery) {
-        var message = new InboundMessage.FromBroker(delivery, reader, this);
+    public InboundMessage add(Delivery delivery, long nanoTime) {
+        var message = new InboundMessage.FromBroker(delivery, reader, this, nanoTime);
         count.incrementAndGet();
         if (delivery.redelivered()) noteRedelivered(message);
         return message;
@@ -53,6 +54,20 @@ public final class HeldDeliveries {
         this.recalled = recalled;
     }
 
+    /** Lets no further attempt begin. The deliveries stay unsettled, and return with their consumption. */
+    public void leave() {
+        areLeaving = true;
+    }
+
+    public boolean areLeaving() {
+        return areLeaving;
+    }
+
+    /** Changes the way back, when the consumer begins to rely on the order of its queue. */
+    public void wayBack(WayBack other) {
+        wayBack = other;
+    }
+
     /** Returns whether an attempt had to wait for an outage since a delivery was last settled. */
     public boolean isStalled() {
         return stalled;
@@ -71,7 +86,7 @@ public final class HeldDeliveries {
         return reserved;
     }
 
-    WayBack wayBack() {
+    public WayBack wayBack() {
         return wayBack;
     }
 
@@ -94,7 +109,7 @@ public final class HeldDeliveries {
 
     void ended(InboundMessage.FromBroker message) {
         if (message.redelivered() && !message.open()) forget(message);
-        if (count.decrementAndGet() == 0 && recalled) emptied.run();
+        if (count.decrementAndGet() == 0 && (recalled || areLeaving)) emptied.run();
     }
 
     private synchronized void forget(InboundMessage.FromBroker message) {

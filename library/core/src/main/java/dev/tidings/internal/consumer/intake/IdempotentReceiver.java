@@ -1,6 +1,7 @@
 package dev.tidings.internal.consumer.intake;
 
 import static dev.tidings.internal.consumer.intake.UnhandledCopies.fromStore;
+import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Message;
 import dev.tidings.Subscription;
@@ -47,6 +48,7 @@ public final class IdempotentReceiver implements Deduplication {
     private final UnhandledCopies copies;
     private final UnitOfWork unitOfWork;
     private final FirstCopies firstCopies;
+    private final InboxQuestions questions;
     private final LookAhead ahead;
     private final Map<MessageIdentity, CountDownLatch> underWay = new ConcurrentHashMap<>();
 
@@ -62,7 +64,8 @@ public final class IdempotentReceiver implements Deduplication {
         this.copies = copies;
         this.unitOfWork = unitOfWork;
         this.firstCopies = new FirstCopies(memory.environment());
-        this.ahead = new LookAhead(queue, memory, waiting);
+        this.questions = new InboxQuestions(queue, memory, copies.order());
+        this.ahead = new LookAhead(queue, memory, questions, waiting);
     }
 
     /** Waits until this instance handles no other copy of the message. A later copy then finds the effect. */
@@ -87,18 +90,26 @@ public final class IdempotentReceiver implements Deduplication {
         var claim = inbound.claim();
         var ofSplit = admitAfterSplit(inbound, message);
         if (ofSplit != null) return ofSplit;
-        if (claim != null) return isHandled(claim, message) ? skipDuplicate(inbound, message) : Admission.HANDLE;
-        if (needsNoLookup(inbound, message)) return Admission.HANDLE;
-        var sought = sought(message);
-        if (ahead.isUnseen(inbound, sought.key())) return copies.begin(inbound, message);
-        return switch (fromStore(() -> memory.looks().look(sought, ahead))) {
+        if (claim != null) return admitStored(inbound, claim, message);
+        var sought = questions.about(inbound, message);
+        if (needsNoLookup(inbound, message, sought)) return Admission.HANDLE;
+        if (ahead.isUnseen(inbound, sought)) return copies.begin(inbound, message);
+        var known = fromStore(() -> memory.looks().look(sought, ahead));
+        return switch (known) {
             case SEEN -> skipDuplicate(inbound, message);
             case WAITING ->
                 copies.freeIdFor(inbound) ? admit(inbound, message) : copies.takeOverOrSkip(inbound, message);
             case FORGOTTEN -> new Admission.TooOld(message.time());
-            case BLOCKED -> waitsBehind(inbound, message) ? Admission.SKIP : copies.begin(inbound, message);
+            case BLOCKED, EARLY ->
+                waitsBehind(inbound, message, known) ? Admission.SKIP : copies.begin(inbound, message);
             case UNSEEN -> copies.begin(inbound, message);
         };
+    }
+
+    private Admission admitStored(InboundMessage inbound, Claimed claim, Message<?> message) throws Exception {
+        if (isHandled(claim, message)) return skipDuplicate(inbound, message);
+        var missing = claim.isOverdue() ? questions.missingBefore(inbound, message) : null;
+        return missing == null ? Admission.HANDLE : new Admission.PredecessorMissing(missing);
     }
 
     /** Returns null unless queues from before or after a split have handled the message. */
@@ -109,7 +120,8 @@ public final class IdempotentReceiver implements Deduplication {
         if (handlers.isEmpty()) return null;
         if (split.isDoneBy(handlers)) return skipDuplicate(inbound, message);
         // A message that is stored, or must wait behind another, comes here again with its claim.
-        boolean isNext = inbound.claim() != null ? !isInInbox(message) : lookUp(message) == DeduplicationResult.UNSEEN;
+        boolean isNext =
+                inbound.claim() != null ? !isInInbox(message) : lookUp(inbound, message) == DeduplicationResult.UNSEEN;
         return isNext ? new Admission.PartlyHandled(handlers) : null;
     }
 
@@ -121,19 +133,16 @@ public final class IdempotentReceiver implements Deduplication {
     }
 
     /** A first copy may have to wait behind a stored message, and linked queues may each get one. */
-    private boolean needsNoLookup(InboundMessage inbound, Message<?> message) {
-        return !copies.areBlocking()
+    private boolean needsNoLookup(InboundMessage inbound, Message<?> message, Inbox.Sought sought) {
+        return questions.isNext(inbound, sought)
                 && memory.inbox().consumerOf(queue, message.type()).equals(queue)
                 && firstCopies.isFirst(inbound, message);
     }
 
     @Override
-    public DeduplicationResult lookUp(Message<?> message) throws InterruptedException {
-        return fromStore(() -> memory.looks().look(sought(message)));
-    }
-
-    private Inbox.Sought sought(Message<?> message) {
-        return new Inbox.Sought(memory.keyOf(queue, message), copies.areBlocking() ? message.subject() : null);
+    public DeduplicationResult lookUp(InboundMessage inbound, Message<?> message) throws InterruptedException {
+        var sought = questions.about(inbound, message);
+        return fromStore(() -> memory.looks().look(sought));
     }
 
     /** Returns whether a copy of a stored message has taken effect. */
@@ -151,26 +160,51 @@ public final class IdempotentReceiver implements Deduplication {
         return fromStore(() -> memory.looks().look(sought)) == DeduplicationResult.SEEN;
     }
 
-    private boolean waitsBehind(InboundMessage inbound, Message<?> message) throws InterruptedException {
-        boolean waits = copies.waitBehind(inbound);
-        if (waits)
+    private boolean waitsBehind(InboundMessage inbound, Message<?> message, DeduplicationResult known)
+            throws InterruptedException {
+        boolean waits = copies.waitBehind(inbound, known);
+        if (waits && !inbound.isStoredAsFollower())
             log.info("message waits behind an earlier one, {} subject={}", message, LogText.of(message.subject()));
         return waits;
     }
 
     /** Returns only the first of two copies. */
     @Override
-    public <T> List<T> unseen(List<T> items, Function<T, Message<?>> messageOf) throws InterruptedException {
-        if (items.isEmpty()) return items;
-        var sought = items.stream().map(item -> sought(messageOf.apply(item))).toList();
-        var results = fromStore(() -> memory.inbox().look(sought));
+    public <T> List<T> unseen(List<T> items, Function<T, InboundMessage> inboundOf) throws InterruptedException {
+        var results = lookUpAll(items.stream().map(inboundOf).toList());
         var unseen = new ArrayList<T>();
         var known = new HashSet<MessageIdentity>();
-        for (int i = 0; i < items.size(); i++)
+        for (int i = 0; i < items.size(); i++) {
+            var message = requireNonNull(inboundOf.apply(items.get(i)).decoded());
             if (results.get(i) == DeduplicationResult.UNSEEN
-                    && isUntouchedBySplit(messageOf.apply(items.get(i)))
-                    && known.add(MessageIdentity.of(sought.get(i).key()))) unseen.add(items.get(i));
+                    && isUntouchedBySplit(message)
+                    && known.add(MessageIdentity.of(memory.keyOf(queue, message)))) unseen.add(items.get(i));
+        }
         return unseen;
+    }
+
+    private List<DeduplicationResult> lookUpAll(List<InboundMessage> decoded) throws InterruptedException {
+        var sought = new ArrayList<Inbox.Sought>();
+        for (var each : decoded) sought.add(questions.about(each, requireNonNull(each.decoded())));
+        return sought.isEmpty() ? List.of() : fromStore(() -> memory.inbox().look(sought));
+    }
+
+    @Override
+    public List<InboundMessage> storeFollowers(List<InboundMessage> deliveries) throws InterruptedException {
+        var linked = deliveries.stream()
+                .filter(each ->
+                        each.content().message() != null && copies.order().linkOf(each) != null)
+                .toList();
+        var results = lookUpAll(linked);
+        var waiting = new ArrayList<InboundMessage>();
+        var reasons = new ArrayList<DeduplicationResult>();
+        for (int i = 0; i < linked.size(); i++)
+            if (results.get(i) == DeduplicationResult.EARLY || results.get(i) == DeduplicationResult.BLOCKED) {
+                waiting.add(linked.get(i));
+                reasons.add(results.get(i));
+            }
+        if (!waiting.isEmpty()) copies.followers().store(waiting, reasons);
+        return waiting;
     }
 
     @Override
@@ -196,6 +230,7 @@ public final class IdempotentReceiver implements Deduplication {
     @Override
     public void committed(Message<?> message) {
         firstCopies.saw(message);
+        questions.committed(message);
         memory.keeper().handled(InboxKey.of(queue, message));
     }
 

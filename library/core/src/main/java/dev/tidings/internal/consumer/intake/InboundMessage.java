@@ -7,6 +7,7 @@ import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.monitoring.HeldMessage;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.store.Claimed;
+import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.internal.subscription.HandledTypes;
 import dev.tidings.internal.text.LogText;
@@ -31,6 +32,11 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
     private @Nullable IncomingMessage translated;
 
     private volatile LookAhead.@Nullable Early early;
+
+    private volatile @Nullable EventLink link;
+    private volatile boolean hasReadLink;
+    private volatile boolean isInTurn;
+    private boolean isFollower;
 
     private InboundMessage(MessageReader reader) {
         this.reader = reader;
@@ -101,6 +107,38 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
     public final @Nullable Message<?> decoded() {
         var read = content;
         return read == null ? null : read.message();
+    }
+
+    /** Returns the link in its headers, or null. Any thread may call this. */
+    final @Nullable EventLink link() {
+        if (!hasReadLink) {
+            link = EventLink.in(incoming().properties());
+            hasReadLink = true;
+        }
+        return link;
+    }
+
+    /** Notes that this event has no link, and has come while no other instance reads its queue. */
+    public final void cameInTurn() {
+        isInTurn = true;
+    }
+
+    public final boolean isInTurn() {
+        return isInTurn;
+    }
+
+    final void storedAsFollower() {
+        isFollower = true;
+    }
+
+    /** Returns whether it now waits in the store for its predecessor. */
+    public final boolean isStoredAsFollower() {
+        return isFollower;
+    }
+
+    /** Returns the {@code nanoTime} at which the broker delivered it; null for a stored message. */
+    public @Nullable Long cameAt() {
+        return null;
     }
 
     /** Returns the question that another thread has asked the inbox for this message. Any thread may call this. */
@@ -226,6 +264,7 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
 
         private final Delivery delivery;
         private final HeldDeliveries held;
+        private final long cameAt;
         private volatile Custody custody = Custody.HELD;
 
         /** The one who is responsible for a delivery. A queue can postpone or must adopt, never both. */
@@ -238,8 +277,9 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
             ADOPTED
         }
 
-        FromBroker(Delivery delivery, MessageReader reader, HeldDeliveries held) {
+        FromBroker(Delivery delivery, MessageReader reader, HeldDeliveries held, long cameAt) {
             super(reader);
+            this.cameAt = cameAt;
             this.delivery = delivery;
             this.held = held;
         }
@@ -251,7 +291,12 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
 
         @Override
         public boolean open() {
-            return delivery.open();
+            return delivery.open() && !held.areLeaving();
+        }
+
+        @Override
+        public Long cameAt() {
+            return cameAt;
         }
 
         @Override

@@ -28,14 +28,16 @@ final class LookAhead implements SharedInboxQuery.Followers {
 
     private final String queue;
     private final InboxMemory memory;
+    private final InboxQuestions questions;
     private final IntFunction<List<InboundMessage>> waiting;
     /** Counts the ended turns by the hash of their id. A collision costs a query. */
     private final AtomicIntegerArray turns = new AtomicIntegerArray(SLOTS);
 
     /** @param waiting returns the first waiting deliveries, up to a number */
-    LookAhead(String queue, InboxMemory memory, IntFunction<List<InboundMessage>> waiting) {
+    LookAhead(String queue, InboxMemory memory, InboxQuestions questions, IntFunction<List<InboundMessage>> waiting) {
         this.queue = queue;
         this.memory = memory;
+        this.questions = questions;
         this.waiting = waiting;
     }
 
@@ -47,9 +49,10 @@ final class LookAhead implements SharedInboxQuery.Followers {
         long now = memory.environment().nanoTime();
         for (var inbound : waiting.apply(most)) {
             if (query.size() >= most) return;
-            var key = inbound.early() != null || inbound.redelivered() ? null : keyOf(inbound);
+            var key =
+                    inbound.early() != null || inbound.redelivered() || inbound.claim() != null ? null : keyOf(inbound);
             if (key == null) continue;
-            var asked = new SharedInboxQuery.Asked(Inbox.Sought.of(key), null);
+            var asked = new SharedInboxQuery.Asked(questions.beforeDecoding(inbound, key), null);
             inbound.early(new Early(asked, now, turns.get(slotOf(key.id()))));
             query.add(asked);
         }
@@ -72,12 +75,19 @@ final class LookAhead implements SharedInboxQuery.Followers {
     }
 
     /** Returns whether an earlier query has found the message new. Call it in the message's turn. */
-    boolean isUnseen(InboundMessage inbound, InboxKey key) throws InterruptedException {
+    boolean isUnseen(InboundMessage inbound, Inbox.Sought sought) throws InterruptedException {
         var early = inbound.early();
-        if (early == null || !covers(early.asked().key(), key)) return false;
+        var key = sought.key();
+        if (early == null || !covers(early.asked().message(), sought)) return false;
         return memory.looks().answerOf(early.asked()) == DeduplicationResult.UNSEEN
                 && turns.get(slotOf(key.id())) == early.turns()
                 && memory.environment().nanoTime() - early.at() <= LONGEST_AGE.toNanos();
+    }
+
+    private static boolean covers(Inbox.Sought asked, Inbox.Sought sought) {
+        return covers(asked.key(), sought.key())
+                && (sought.subject() == null || sought.subject().equals(asked.subject()))
+                && (sought.predecessor() == null || sought.predecessor().equals(asked.predecessor()));
     }
 
     /** A timestamp is cut to seconds. An earlier time is forgotten sooner, so its answer also holds for the later one. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.tidings.AttributeRules;
 import dev.tidings.EventClass;
 import dev.tidings.Message;
+import dev.tidings.Ordering;
 import dev.tidings.RawData;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
@@ -34,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The subjects of the messages that programs without Tidings send to one queue. An ordered queue takes a missing subject
+ * The subjects of the messages that programs without Tidings send to one queue. A queue with an order takes a missing subject
  * from the data. A subject that is also the id is reported, because the inbox would skip its later messages. Thread-safe.
  */
 public final class PeerSubjects {
@@ -54,6 +55,7 @@ public final class PeerSubjects {
     private final AtomicBoolean hasMissedSubject = new AtomicBoolean();
     private final AtomicBoolean hasSeenOtherKey = new AtomicBoolean();
     private boolean hasOnePlace;
+    private boolean derivesSubjects;
 
     /** By type, for its last message. One with another id shows that an earlier match may have been chance. */
     private final Map<String, Boolean> isIdSubject = new ConcurrentHashMap<>();
@@ -72,22 +74,23 @@ public final class PeerSubjects {
                 subscription.isOnce() && !subscription.isBroadcast() && !subscription.isOwn() && !rules.isIdSubject());
         subjects.hasOnePlace =
                 subjects.watchesIds && rules.id() != null && rules.id().equals(rules.subject());
+        subjects.derivesSubjects = subscription.ordering() != Ordering.NONE;
         subjects.troubles().forEach(subjects::warn);
         return subjects;
     }
 
     /** Returns whether the message may get its subject from its data. */
     boolean mayDerive(Message<?> message) {
-        return isOrdered && message.subject() == null && isOfPeer(message);
+        return derivesSubjects && message.subject() == null && isOfPeer(message);
     }
 
-    private static boolean isOfPeer(Message<?> message) {
+    public static boolean isOfPeer(Message<?> message) {
         var schema = message.dataschema();
         return schema == null || !schema.getRawSchemeSpecificPart().startsWith(SCHEMA_OF_TIDINGS);
     }
 
     Message<?> completed(Message<?> message, MessageTypes types, IncomingMessage incoming, MessageFormat format) {
-        if (!isOfPeer(message) || !(isOrdered || watchesIds)) return message;
+        if (!isOfPeer(message) || !(derivesSubjects || watchesIds)) return message;
         var type = types.named(message.type());
         boolean isRead = type != null && type.javaClass().isInstance(message.data());
         var declared = isRead ? subjectOf(message, type) : null;
@@ -100,7 +103,7 @@ public final class PeerSubjects {
                 .toList();
         if (!isRead) subject = fieldOf(candidates, incoming, format);
         if (subject != null) return ForeignRecords.withSubject(message, fitting(subject));
-        if (candidates.isEmpty()) return message;
+        if (candidates.isEmpty() || !isOrdered) return message;
         if (!isRead && (type == null || type.codec() == null))
             log.warn("unreadable message has no subject, so it holds up no later one, {} {}", queue, message);
         else if (!hasMissedSubject.getAndSet(true))

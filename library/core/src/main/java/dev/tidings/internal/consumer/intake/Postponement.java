@@ -36,11 +36,11 @@ public record Postponement(StoredCopies copies, Deduplication deduplication) {
      */
     public @Nullable Failure move(InboundMessage inbound, int attempts) throws Exception {
         var message = inbound.content().requireEnvelope();
-        var known = deduplication.lookUp(message);
+        var known = deduplication.lookUp(inbound, message);
         return switch (known) {
             case SEEN -> null;
             case FORGOTTEN -> new Admission.TooOld(message.time()).asFailure(attempts + 1); // nothing checks it later
-            case WAITING, BLOCKED, UNSEEN -> {
+            case WAITING, BLOCKED, EARLY, UNSEEN -> {
                 var note = new Failure(attempts, REASON, DETAIL, null, null, Duration.ZERO);
                 yield copies.postpone(inbound, known, note) ? null : move(inbound, attempts);
             }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.Inbox;
-import dev.tidings.internal.store.InboxKey;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -43,8 +42,8 @@ public final class SharedInboxQuery {
             this.followers = followers;
         }
 
-        InboxKey key() {
-            return message.key();
+        Inbox.Sought message() {
+            return message;
         }
     }
 

@@ -15,20 +15,17 @@ import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.store.Failure;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The copies of one queue's messages in the table {@code unhandled}. Thread-safe. */
-public record UnhandledCopies(Ordering ordering, Unhandled unhandled, ReturnReader returns, UnitOfWork unitOfWork)
+public record UnhandledCopies(
+        QueueOrder order, Unhandled unhandled, ReturnReader returns, Followers followers, UnitOfWork unitOfWork)
         implements StoredCopies {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
-
-    /** Returns whether a stored message holds up the later ones of its subject. */
-    boolean areBlocking() {
-        return ordering == Ordering.BLOCK;
-    }
 
     @Override
     public void start(ReturnReader.Receiver receiver) {
@@ -44,7 +41,7 @@ public record UnhandledCopies(Ordering ordering, Unhandled unhandled, ReturnRead
     @Override
     public Admission begin(InboundMessage inbound, Message<?> message) throws InterruptedException {
         if (!inbound.redelivered()) return Admission.HANDLE;
-        var claim = fromStore(() -> unhandled.messages().begin(inbound.unhandled(areBlocking()), ReturnReader.LEASE));
+        var claim = fromStore(() -> unhandled.messages().begin(order.stored(inbound), ReturnReader.LEASE));
         if (claim == null) return takeOverOrSkip(inbound, message);
         log.info("message redelivered, {}; the store counts its attempts from now on", message);
         return new Admission.Stored(() -> returns.adopt(claim));
@@ -52,7 +49,7 @@ public record UnhandledCopies(Ordering ordering, Unhandled unhandled, ReturnRead
 
     /** Later messages do not wait for a stored copy that blocks nothing. So its first attempt moves with the delivery. */
     Admission takeOverOrSkip(InboundMessage inbound, Message<?> message) throws InterruptedException {
-        if (ordering == Ordering.SKIP && inbound.redelivered()) {
+        if (order.ordering() == Ordering.SKIP && inbound.redelivered()) {
             var claim = fromStore(() -> unhandled.messages().takeOver(inbound.unhandled(false), ReturnReader.LEASE));
             if (claim != null) return new Admission.Stored(() -> returns.adopt(claim));
         }
@@ -62,12 +59,16 @@ public record UnhandledCopies(Ordering ordering, Unhandled unhandled, ReturnRead
 
     /** Returns whether the delivery corrects a stored message, which has now given up its id. */
     boolean freeIdFor(InboundMessage inbound) throws InterruptedException {
-        return fromStore(() -> unhandled.messages().freeIdFor(inbound.unhandled(areBlocking())));
+        return fromStore(() -> unhandled.messages().freeIdFor(order.stored(inbound)));
     }
 
     /** Stores a delivery behind an earlier message of its subject. Returns false if there is none any more. */
-    boolean waitBehind(InboundMessage inbound) throws InterruptedException {
-        return fromStore(() -> unhandled.messages().waitBehind(inbound.unhandled(areBlocking())));
+    boolean waitBehind(InboundMessage inbound, DeduplicationResult known) throws InterruptedException {
+        if (order.linkOf(inbound) != null) {
+            followers.store(List.of(inbound), List.of(known));
+            return true;
+        }
+        return fromStore(() -> unhandled.messages().waitBehind(order.stored(inbound)));
     }
 
     /** Above READ COMMITTED, the transaction may not see the messages that wait behind this one. */
@@ -90,16 +91,16 @@ public record UnhandledCopies(Ordering ordering, Unhandled unhandled, ReturnRead
 
     @Override
     public boolean canPostpone() {
-        return ordering != Ordering.SKIP;
+        return order.ordering() != Ordering.SKIP;
     }
 
     @Override
     public boolean postpone(InboundMessage inbound, DeduplicationResult known, Failure note)
             throws InterruptedException {
         if (known == DeduplicationResult.WAITING) return !freeIdFor(inbound);
-        if (known == DeduplicationResult.BLOCKED && waitBehind(inbound)) return true;
+        if (known != DeduplicationResult.UNSEEN && waitBehind(inbound, known)) return true;
         return fromStore(() -> {
-            unhandled.messages().store(inbound.unhandled(areBlocking()), note);
+            unhandled.messages().store(order.stored(inbound), note);
             return true;
         });
     }

@@ -98,7 +98,7 @@ public final class BatchRunner {
         if (Thread.currentThread().isInterrupted()) return List.of();
         var done = new ArrayList<InboundMessage>();
         try {
-            var unseen = parts.deduplication().unseen(plain(messages), Item::message);
+            var unseen = parts.deduplication().unseen(plain(messages), Item::inbound);
             commitAll(
                     unseen.stream()
                             .sorted(Comparator.comparing(item -> lockOf.apply(item.message())))

@@ -1,13 +1,11 @@
 package dev.tidings.internal.consumer.pipeline;
 
-import dev.tidings.internal.consumer.concurrency.SubjectOrder;
 import dev.tidings.internal.consumer.intake.InboundMessage;
-import dev.tidings.internal.transaction.TransactionOrder;
+import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Decides when the deliveries of a consumer reach its handlers. Each kind of order has one. Thread-safe. */
-public sealed interface DeliveryOrder permits DeliveryOrder.Any, DeliveryOrder.BySubject, EarlierFirst {
+public sealed interface DeliveryOrder permits DeliveryOrder.Any, SubjectLines, EarlierFirst {
 
     /** Passes a delivery to the workers, at once or later. */
     void submit(InboundMessage delivery);
@@ -21,42 +19,21 @@ public sealed interface DeliveryOrder permits DeliveryOrder.Any, DeliveryOrder.B
     /** Reports that a stop or an internal error may have left the message unsettled. Does nothing after its end. */
     default void left(InboundMessage message) {}
 
+    /** Passes a message that has come back from the store to the workers. Returns false if the caller must do that. */
+    default boolean submitStored(InboundMessage message) {
+        return false;
+    }
+
+    /** Takes the messages that have not reached the workers, at a stop. */
+    default List<InboundMessage> drain() {
+        return List.of();
+    }
+
     /** No order. */
     record Any(Consumer<InboundMessage> workers) implements DeliveryOrder {
         @Override
         public void submit(InboundMessage delivery) {
             workers.accept(delivery);
-        }
-    }
-
-    /** One message of a subject at a time. The others wait without a thread. */
-    final class BySubject implements DeliveryOrder {
-        private final SubjectOrder<InboundMessage> lines;
-
-        BySubject(Consumer<InboundMessage> workers) {
-            this.lines = new SubjectOrder<>(BySubject::lineOf, InboundMessage::open, workers);
-        }
-
-        private static @Nullable String lineOf(InboundMessage message) {
-            var subject = message.subject();
-            return subject != null
-                    ? subject
-                    : TransactionOrder.lineOf(message.incoming().properties());
-        }
-
-        @Override
-        public void submit(InboundMessage delivery) {
-            lines.submit(delivery);
-        }
-
-        @Override
-        public void ended(InboundMessage message) {
-            lines.ended(message);
-        }
-
-        @Override
-        public void left(InboundMessage message) {
-            lines.left(message);
         }
     }
 }

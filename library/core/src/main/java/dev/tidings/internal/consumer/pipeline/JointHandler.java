@@ -2,14 +2,11 @@ package dev.tidings.internal.consumer.pipeline;
 
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
-import dev.tidings.internal.consumer.intake.InboundMessage;
-import dev.tidings.spi.Environment;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +40,8 @@ public interface JointHandler extends QueueKind.Rules {
     }
 
     @Override
-    default DeliveryOrder orderOf(boolean isOrdered, Consumer<InboundMessage> workers, Environment environment) {
-        return new EarlierFirst(this, isOrdered, workers, environment);
+    default DeliveryOrder orderOf(SubjectLines.Parts parts) {
+        return new EarlierFirst(this, parts.order().isAsked(), parts.workers(), parts.environment());
     }
 
     @Override

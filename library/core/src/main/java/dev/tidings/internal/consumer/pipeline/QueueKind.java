@@ -1,10 +1,8 @@
 package dev.tidings.internal.consumer.pipeline;
 
+import dev.tidings.Ordering;
 import dev.tidings.internal.consumer.intake.Deduplication;
-import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.handler.Bookkeeper;
-import dev.tidings.spi.Environment;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** All that differs between the kinds of queue. {@code ConsumerFactory} chooses one for each queue. */
@@ -25,8 +23,10 @@ public record QueueKind(Deduplication deduplication, Rules rules) {
             return null;
         }
 
-        default DeliveryOrder orderOf(boolean isOrdered, Consumer<InboundMessage> workers, Environment environment) {
-            return isOrdered ? new DeliveryOrder.BySubject(workers) : new DeliveryOrder.Any(workers);
+        default DeliveryOrder orderOf(SubjectLines.Parts parts) {
+            return parts.order().ordering() == Ordering.NONE
+                    ? new DeliveryOrder.Any(parts.workers())
+                    : new SubjectLines(parts);
         }
 
         /** @param size the most messages in one transaction */

@@ -54,11 +54,10 @@ class SubjectOrderTest {
 
         messages.subList(0, 3).forEach(Named::close); // with their connection
         submit("a 1", "a 2");
-        order.ended(messages.get(4));
-        order.ended(messages.get(5));
+        List.of(1, 2, 4, 5).forEach(each -> order.ended(messages.get(each))); // a worker drops a closed message
         submit("a 3");
 
-        assertThat(handedOver).containsExactly("a 1", "b 1", "a 1", "a 2", "a 3");
+        assertThat(handedOver).containsExactly("a 1", "b 1", "a 2", "a 3", "a 1", "a 2", "a 3");
     }
 
     @Test

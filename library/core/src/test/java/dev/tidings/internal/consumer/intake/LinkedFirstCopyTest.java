@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
-import dev.tidings.Ordering;
 import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.publish.TimeOrderedIds;
@@ -48,9 +47,13 @@ class LinkedFirstCopyTest {
         var memory = new InboxMemory(
                 inbox, new SharedInboxQuery(inbox), null, stub(Environment.class, Map.of("now", NOW, "nanoTime", 0L)));
         return new IdempotentReceiver(
-                        queue, memory, new UnhandledCopies(Ordering.SKIP, null, null, null), null, most -> List.of())
+                        queue,
+                        memory,
+                        new UnhandledCopies(QueueOrder.NONE, null, null, null, null),
+                        null,
+                        most -> List.of())
                 .admit(
-                        new InboundMessage.FromBroker(delivery, null, null),
+                        new InboundMessage.FromBroker(delivery, null, null, 0),
                         Message.builder(id, URI.create("urn:a"), "a.b", "data")
                                 .time(NOW)
                                 .build());

@@ -12,8 +12,10 @@ import dev.tidings.internal.store.ArchiveRecords;
 import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.MessageHistory;
+import dev.tidings.internal.store.OrderRecords;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.OutboxView;
 import dev.tidings.internal.store.PersonalKeys;
@@ -80,6 +82,16 @@ public abstract class ForwardingStore implements StoreParts {
     @Override
     public Unhandled unhandled() {
         return store.unhandled();
+    }
+
+    @Override
+    public FollowerRecords followers() {
+        return store.followers();
+    }
+
+    @Override
+    public OrderRecords order() {
+        return store.order();
     }
 
     @Override

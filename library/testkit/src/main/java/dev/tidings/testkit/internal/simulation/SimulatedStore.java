@@ -7,9 +7,11 @@ import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.store.Lanes;
+import dev.tidings.internal.store.OrderRecords;
 import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxParts;
 import dev.tidings.internal.store.OutboxRecord;
@@ -201,6 +203,16 @@ public final class SimulatedStore extends ForwardingStore {
     @Override
     public Recurrences recurrences() {
         return port(Recurrences.class, super.recurrences());
+    }
+
+    @Override
+    public FollowerRecords followers() {
+        return port(FollowerRecords.class, wiring.followers(super.followers()));
+    }
+
+    @Override
+    public OrderRecords order() {
+        return port(OrderRecords.class, super.order());
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.tidings.CircuitBreaker;
 import dev.tidings.Pauses;
 import dev.tidings.internal.store.Answers;
 import dev.tidings.internal.store.EventLog;
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.Lanes;
 import dev.tidings.internal.store.Outbox;
@@ -59,6 +60,10 @@ public interface Wiring {
     }
 
     default Returns returns(Returns sound) {
+        return sound;
+    }
+
+    default FollowerRecords followers(FollowerRecords sound) {
         return sound;
     }
 

@@ -14,7 +14,7 @@ public class ObservationConfiguration {
 
     /** Handlers run on threads that have the name of their queue and a number. */
     private static final Pattern OWN_THREAD =
-            Pattern.compile("tidings-(?!.*-\\d+$).*|tidings-projection-.*|.*-(returns|fetching)");
+            Pattern.compile("tidings-(?!.*-\\d+$).*|tidings-projection-.*|.*-(returns|fetching|followers|lines)");
 
     @Bean
     ObservationPredicate tidingsPollsAreNotObserved() {

@@ -36,9 +36,9 @@ public final class SubscriptionProperties {
 
     /**
      * Order of messages with one subject. They wait behind a failed one with block, and pass it with skip. Default:
-     * none.
+     * block.
      */
-    private Ordering ordered = Ordering.NONE;
+    private Ordering ordered = Ordering.BLOCK;
 
     /** Time after which a handler is interrupted and its attempt fails, at most 1d. Default: no limit. */
     private @Nullable Duration timeout;
@@ -123,7 +123,7 @@ public final class SubscriptionProperties {
 
     /**
      * Order of messages with one subject. They wait behind a failed one with block, and pass it with skip. Default:
-     * none.
+     * block.
      */
     public Ordering getOrdered() {
         return ordered;

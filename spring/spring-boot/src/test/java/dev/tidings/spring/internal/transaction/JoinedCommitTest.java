@@ -10,6 +10,7 @@ import static org.springframework.transaction.support.TransactionSynchronization
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Backoff;
 import dev.tidings.MessageHandler;
+import dev.tidings.Ordering;
 import dev.tidings.Publisher;
 import dev.tidings.StoreException;
 import dev.tidings.Subscription;
@@ -329,7 +330,10 @@ class JoinedCommitTest {
             tx.publish(new LogWritten("Argo"));
             atEnd.on(message, tx);
         });
-        return application().withBean(Subscription.class, () -> subscription.retry(Backoff.none()));
+        return application()
+                .withBean(
+                        Subscription.class,
+                        () -> subscription.retry(Backoff.none()).ordered(Ordering.NONE));
     }
 
     private ApplicationContextRunner application() {

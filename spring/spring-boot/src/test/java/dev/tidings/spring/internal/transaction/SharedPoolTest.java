@@ -144,8 +144,7 @@ class SharedPoolTest {
                     berth(tx);
                     if (calls.get() == 2) {
                         harbour.publish(new ShipSighted(ship, "second"));
-                        await().until(() ->
-                                database.count("select count(*) from tidings.unhandled where state = 'BEHIND'") == 1);
+                        await().until(() -> harbour.broker().waiting("strict.queue") == 0);
                     }
                     tx.publish(
                             new LogWritten(message.data().name()),

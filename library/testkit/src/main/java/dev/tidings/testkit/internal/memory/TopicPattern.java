@@ -1,15 +1,15 @@
-package dev.tidings.testkit.memory;
+package dev.tidings.testkit.internal.memory;
 
 /** A topic pattern of AMQP 0-9-1: {@code *} matches one word, {@code #} matches zero or more words. */
-final class TopicPattern {
+public final class TopicPattern {
 
     private final String[] pattern;
 
-    TopicPattern(String pattern) {
+    public TopicPattern(String pattern) {
         this.pattern = words(pattern);
     }
 
-    boolean matches(String routingKey) {
+    public boolean matches(String routingKey) {
         return matches(0, words(routingKey), 0);
     }
 

@@ -1,0 +1,67 @@
+package dev.tidings.postgres.internal.inbox;
+
+import dev.tidings.internal.store.FollowerRecords;
+import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.postgres.internal.jdbc.Schema;
+import dev.tidings.postgres.internal.jdbc.Statements;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The rows of {@code unhandled} that wait for a predecessor, and the instances that may hold one. */
+public record PostgresFollowers(Database database, Schema schema, PostgresUnhandled unhandled)
+        implements FollowerRecords {
+
+    private static final String WAKE = "select {schema}.unhandled_wake(?, ?)";
+    private static final String STOP_WAITING = "select {schema}.unhandled_stop_waiting(?, ?)";
+
+    private static final String HOLD = """
+        insert into {schema}.queue_holder (queue, instance, since, expires_at)
+        select h.queue, ?, now() - h.millis * interval '1 ms', now() + ? * interval '1 ms'
+          from unnest(?::text[], ?::bigint[]) h (queue, millis)
+            on conflict (queue, instance) do update set since = excluded.since, expires_at = excluded.expires_at""";
+
+    /** A follower that is due or runs has not failed yet. */
+    private static final String IS_CROWDED = """
+        select (select count(*) from (select from {schema}.unhandled where queue = ? and state = 'BEHIND' limit %1$d) u) = %1$d
+               and exists (select from {schema}.unhandled where queue = ? and state = 'RETRY' and last_failure is null)""".formatted(CROWD);
+
+    @Override
+    public boolean store(List<Follower> followers) throws SQLException {
+        return unhandled.storeFollowers(followers);
+    }
+
+    @Override
+    public boolean wake(String queue, Collection<String> subjects) throws SQLException {
+        return Statements.rows(
+                        database, schema.in(WAKE), row -> row.getBoolean(1), queue, subjects.toArray(String[]::new))
+                .getFirst();
+    }
+
+    @Override
+    public void hold(String instance, Map<String, Duration> held, Duration validity) throws SQLException {
+        var sorted = new TreeMap<>(held);
+        Statements.run(
+                database,
+                schema.in(HOLD),
+                instance,
+                validity.toMillis(),
+                sorted.keySet().toArray(String[]::new),
+                sorted.values().stream().mapToLong(Duration::toMillis).toArray());
+    }
+
+    @Override
+    public int stopWaiting(String queue, Duration brokerBehind) throws SQLException {
+        return Statements.rows(database, schema.in(STOP_WAITING), row -> row.getInt(1), queue, brokerBehind.toMillis())
+                .getFirst();
+    }
+
+    @Override
+    public boolean isCrowded(String queue) throws SQLException {
+        return Statements.rows(database, schema.in(IS_CROWDED), row -> row.getBoolean(1), queue, queue)
+                .getFirst();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.tidings.postgres.internal.inbox;
+
+import dev.tidings.internal.store.OrderRecords;
+import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.postgres.internal.jdbc.Schema;
+import dev.tidings.postgres.internal.jdbc.Statements;
+import dev.tidings.postgres.internal.jdbc.StoredText;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** The rows of {@code queue_start} and {@code queue_turn}, and the retention of links. */
+public record PostgresOrder(Database database, Schema schema) implements OrderRecords {
+
+    private static final String BEGIN = "select {schema}.queue_begin(?, ?, ?, ?::text[])";
+
+    private static final String STARTS = """
+        select exchange, pattern, since, oldest, to_timestamp(since / 1000000) > now() - interval '1 hour'
+          from {schema}.queue_start where queue = ?""";
+
+    /** No link names a message without a stamp, or one that is older than the links. Of very many, it assumes so. */
+    private static final String HAS_OLD_BLOCKERS = """
+        select count(*) = 1000 or to_timestamp(min(stamp) / 1000000) < now() - interval '6 days'
+          from (select stamp from {schema}.unhandled where queue = ? and blocks and state <> 'DISCARDED'
+                 order by subject, stamp limit 1000) u""";
+
+    private static final String RECEIVED =
+            "update {schema}.queue_start set oldest = least(oldest, ?) where queue = ? and exchange = ? and pattern = ?";
+
+    private static final String TAKE_TURNS = "select * from {schema}.queue_take_turns(?, ?, ?::jsonb, ?)";
+    private static final String FORGET_LINKS = "select {schema}.outbox_links_forget() > 0";
+
+    @Override
+    public void begin(String queue, Set<Binding> bindings, @Nullable Set<String> doubted) throws SQLException {
+        Statements.run(
+                database,
+                schema.in(BEGIN),
+                queue,
+                bindings.stream().map(Binding::exchange).toArray(String[]::new),
+                bindings.stream().map(Binding::pattern).toArray(String[]::new),
+                doubted == null ? null : doubted.toArray(String[]::new));
+    }
+
+    @Override
+    public Starts startsOf(String queue) throws SQLException {
+        return new Starts(
+                Statements.rows(database, schema.in(STARTS), PostgresOrder::start, queue),
+                Statements.rows(database, schema.in(HAS_OLD_BLOCKERS), row -> row.getBoolean(1), queue)
+                        .getFirst());
+    }
+
+    private static Start start(ResultSet row) throws SQLException {
+        return new Start(
+                new Binding(row.getString(1), row.getString(2)), row.getLong(3), row.getLong(4), row.getBoolean(5));
+    }
+
+    @Override
+    public void received(String queue, Binding binding, long stamp) throws SQLException {
+        Statements.run(database, schema.in(RECEIVED), stamp, queue, binding.exchange(), binding.pattern());
+    }
+
+    @Override
+    public List<Turn> takeTurns(String instance, String transport, List<Wish> wishes, Duration lease)
+            throws SQLException {
+        var json = JsonNodeFactory.instance.arrayNode();
+        for (var wish : wishes) {
+            var row = json.addObject()
+                    .put("queue", wish.queue())
+                    .put("wants", wish.wants())
+                    .put("is_asked", wish.isAsked())
+                    .put("needed_ms", wish.neededFor().toMillis());
+            wish.proven().forEach(row.putArray("proven")::add);
+            wish.unlinked().stream().map(StoredText::of).forEach(row.putArray("unlinked")::add);
+        }
+        return Statements.rows(
+                database,
+                schema.in(TAKE_TURNS),
+                PostgresOrder::turn,
+                instance,
+                transport,
+                json.toString(),
+                lease.toMillis());
+    }
+
+    private static Turn turn(ResultSet row) throws SQLException {
+        return new Turn(
+                row.getString(1), Set.of((String[]) row.getArray(2).getArray()), row.getBoolean(3), row.getBoolean(4));
+    }
+
+    @Override
+    public boolean forgetLinks() throws SQLException {
+        return Statements.rows(database, schema.in(FORGET_LINKS), row -> row.getBoolean(1))
+                .getFirst();
+    }
+}

@@ -1,0 +1,228 @@
+package dev.tidings.internal.consumer;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.BrokerStatus;
+import dev.tidings.Ordering;
+import dev.tidings.Subscription;
+import dev.tidings.UnavailableException;
+import dev.tidings.internal.background.BackgroundTask;
+import dev.tidings.internal.background.FailurePauses;
+import dev.tidings.internal.consumer.intake.QueueOrder;
+import dev.tidings.internal.store.DueWork;
+import dev.tidings.internal.store.OrderRecords;
+import dev.tidings.internal.store.OrderRecords.Wish;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.DatabaseOutage;
+import dev.tidings.spi.Environment;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the store and the queues of one instance in step about their order: their starts, their turns, and the waits for
+ * predecessors that do not come. An idle instance that takes no turns sends no statement for that. Thread-safe.
+ */
+final class OrderWatch {
+
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration RENEWS_EVERY = QueueTurn.LEASE.dividedBy(4);
+    private static final Duration JUDGES_EVERY = Duration.ofSeconds(10);
+    private static final Duration REFRESHES_EVERY = Duration.ofMinutes(1);
+    private static final Duration FIRST_LOOK = Duration.ofSeconds(5);
+    private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
+
+    private final List<Watched> queues;
+    private final Consumers.StorePorts store;
+    private final Broker broker;
+    private final Environment environment;
+    private final BackgroundTask task;
+    private final CountDownLatch firstLook = new CountDownLatch(1);
+    private volatile DueWork.Found found = new DueWork.Found(Set.of(), false, false, false);
+    private volatile long judgedAt;
+
+    // For the task's thread.
+    private long refreshedAt;
+    private long knownStarts;
+
+    /** A queue that has an order. */
+    private static final class Watched {
+        final QueueConsumer consumer;
+        final QueueOrder order;
+        final QueueTurn turn;
+        boolean hasBegun;
+        boolean wasReading;
+
+        Watched(QueueConsumer consumer) {
+            this.consumer = consumer;
+            this.order = consumer.ordering().order();
+            this.turn = consumer.ordering().turn();
+        }
+    }
+
+    OrderWatch(List<QueueConsumer> consumers, Consumers.StorePorts store, Broker broker, Environment environment) {
+        this.queues = consumers.stream()
+                .map(Watched::new)
+                .filter(each -> each.order.ordering() != Ordering.NONE)
+                .toList();
+        this.store = store;
+        this.broker = broker;
+        this.environment = environment;
+        this.task = BackgroundTask.of("tidings-order", environment, new FailurePauses(EVERY, EVERY), new Looks());
+        this.judgedAt = environment.nanoTime();
+        this.refreshedAt = judgedAt;
+        for (var each : queues) each.turn.onNews(task::wake);
+    }
+
+    /** @param waits whether to wait for the first look, so that the consumers usually run when the start returns */
+    void start(boolean waits) {
+        if (queues.isEmpty()) return;
+        task.start();
+        try {
+            if (waits && !task.isStopping()) environment.await(firstLook, FIRST_LOOK);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Releases the turns. Call it when the consumers have left their queues. */
+    void close(Duration timeout) {
+        task.stop();
+        try {
+            task.awaitEnd(timeout);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The {@link DueWatch} is the clock of an instance that takes no turns. */
+    void found(DueWork.Found work) {
+        var before = found;
+        found = work;
+        boolean hasNewTurn = queues.stream()
+                .anyMatch(each -> work.inTurns().contains(each.consumer.queue())
+                        ? each.turn.reading() == QueueTurn.Reading.SHARED
+                        : each.turn.standsBy());
+        if (hasNewTurn || work.starts() != before.starts() || isDue(judgedAt, JUDGES_EVERY)) task.wake();
+    }
+
+    private boolean isDue(long last, Duration period) {
+        return environment.nanoTime() - last >= period.toNanos();
+    }
+
+    private final class Looks implements BackgroundTask.Pass {
+
+        @Override
+        public Duration run() throws SQLException {
+            try {
+                var work = found;
+                begin();
+                if (work.starts() != knownStarts || isDue(refreshedAt, REFRESHES_EVERY)) refresh(work.starts());
+                boolean takesTurns = takeTurns(each -> each.wish(work.inTurns().contains(each.queue())));
+                if (isDue(judgedAt, JUDGES_EVERY)) judge(work);
+                if (!takesTurns) return UNTIL_WOKEN;
+                return queues.stream().anyMatch(each -> each.turn.standsBy()) ? EVERY : RENEWS_EVERY;
+            } catch (SQLException e) {
+                if (!(DatabaseOutage.asUnavailable(e) instanceof UnavailableException)) throw e;
+                log.debug("cannot read the order of the queues: {}", e.toString());
+                return EVERY;
+            } finally {
+                firstLook.countDown();
+            }
+        }
+
+        @Override
+        public void end(boolean interrupted) {
+            try {
+                takeTurns(QueueTurn::lastWish);
+            } catch (SQLException | RuntimeException e) {
+                log.debug("turns not released; their leases will end: {}", e.toString());
+            }
+        }
+    }
+
+    private void begin() throws SQLException {
+        for (var each : queues) {
+            if (each.hasBegun) continue;
+            var predecessors = each.order.predecessors();
+            if (predecessors != null || each.order.isDefault())
+                store.order()
+                        .begin(
+                                each.consumer.queue(),
+                                predecessors == null ? Set.of() : predecessors.bindings(),
+                                each.order.isDefault() && each.turn.isOfStore()
+                                        ? each.consumer.doubtedExchanges()
+                                        : null);
+            if (predecessors != null) predecessors.refresh();
+            each.hasBegun = true;
+            each.turn.storeHasQueue();
+        }
+    }
+
+    private void refresh(long starts) throws SQLException {
+        for (var each : queues) {
+            var predecessors = each.order.predecessors();
+            if (predecessors != null && (predecessors.takeUse() || starts != knownStarts)) predecessors.refresh();
+        }
+        knownStarts = starts;
+        refreshedAt = environment.nanoTime();
+    }
+
+    private boolean takeTurns(Function<QueueTurn, @Nullable Wish> wishOf) throws SQLException {
+        var wishes = new LinkedHashMap<Wish, QueueTurn>();
+        for (var each : queues) {
+            var wish = each.hasBegun ? wishOf.apply(each.turn) : null;
+            if (wish != null) wishes.put(wish, each.turn);
+        }
+        if (wishes.isEmpty()) return false;
+        long askedAt = environment.nanoTime();
+        var turns = store
+                .order()
+                .takeTurns(store.instance(), broker.system(), List.copyOf(wishes.keySet()), QueueTurn.LEASE)
+                .stream()
+                .collect(Collectors.toMap(OrderRecords.Turn::queue, Function.identity()));
+        wishes.forEach((wish, turn) -> turn.answered(wish, requireNonNull(turns.get(wish.queue())), askedAt));
+        return true;
+    }
+
+    /** Reports the deliveries that have been here for long, and ends the waits for events that nobody can have. */
+    private void judge(DueWork.Found work) throws SQLException {
+        judgedAt = environment.nanoTime();
+        var held = new HashMap<String, Duration>();
+        for (var each : queues) {
+            var longest = each.consumer.longestHeld();
+            if (each.order.predecessors() != null && longest.compareTo(JUDGES_EVERY.dividedBy(2)) > 0)
+                held.put(each.consumer.queue(), longest);
+        }
+        if (!held.isEmpty()) store.followers().hold(store.instance(), held, JUDGES_EVERY.multipliedBy(3));
+        boolean isConnected = broker.status() instanceof BrokerStatus.Connected;
+        for (var each : queues) {
+            boolean wasReading = each.wasReading;
+            each.wasReading = isConnected && each.consumer.isReading();
+            var followers = each.consumer.ordering().followers();
+            if (!wasReading || !each.wasReading || followers == null) continue;
+            var behind = work.queues().contains(each.consumer.queue()) ? brokerBehind(each.consumer.queue()) : null;
+            if (behind != null) followers.stopWaiting(behind);
+        }
+    }
+
+    /** Returns null if the broker does not tell. A queue that keeps its order has delivered each predecessor first. */
+    private @Nullable Duration brokerBehind(String queue) {
+        var depth = broker.depths(List.of(queue)).get(queue);
+        if (depth != null && depth.consumers() == 0) return null;
+        if (broker.capabilities().contains(Broker.Capability.QUEUE_ORDER)) return Duration.ZERO;
+        return depth != null && depth.waiting() == 0
+                ? Duration.ZERO
+                : broker.ages(List.of(queue)).get(queue);
+    }
+}

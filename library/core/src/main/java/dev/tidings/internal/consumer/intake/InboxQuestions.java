@@ -1,0 +1,83 @@
+package dev.tidings.internal.consumer.intake;
+
+import static dev.tidings.internal.consumer.intake.UnhandledCopies.fromStore;
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.Message;
+import dev.tidings.internal.store.DeduplicationResult;
+import dev.tidings.internal.store.EventLink;
+import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.store.InboxKey;
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the question to the inbox for each message of one queue, and knows when it needs none. Thread-safe. */
+final class InboxQuestions {
+
+    private final String queue;
+    private final InboxMemory memory;
+    private final QueueOrder order;
+    private final JustHandled handled = new JustHandled();
+
+    InboxQuestions(String queue, InboxMemory memory, QueueOrder order) {
+        this.queue = queue;
+        this.memory = memory;
+        this.order = order;
+    }
+
+    /** Returns the question for a decoded message. It may first note that the queue is owed older events. */
+    Inbox.Sought about(InboundMessage inbound, Message<?> message) throws InterruptedException {
+        var key = memory.keyOf(queue, message);
+        if (order.placeOf(inbound) == null) return Inbox.Sought.of(key);
+        var link = order.linkOf(inbound);
+        if (link == null) return new Inbox.Sought(key, message.subject());
+        return fromStore(() -> {
+            requireNonNull(order.predecessors()).received(link.own());
+            return about(key, link);
+        });
+    }
+
+    /** Returns the question for a delivery that nobody has decoded. It lacks a subject that only the body has. */
+    Inbox.Sought beforeDecoding(InboundMessage inbound, InboxKey key) {
+        var link = order.linkOf(inbound);
+        return link == null ? Inbox.Sought.of(key) : about(key, link);
+    }
+
+    private Inbox.Sought about(InboxKey key, EventLink link) {
+        var predecessor = requireNonNull(order.predecessors()).of(link);
+        return new Inbox.Sought(
+                key,
+                link.subject(),
+                predecessor == null || isJustHandled(link, key.source(), predecessor)
+                        ? null
+                        : predecessor.keyIn(memory.inbox(), queue, key.source()));
+    }
+
+    private boolean isJustHandled(EventLink link, URI source, Predecessors.Predecessor predecessor) {
+        return handled.has(
+                link.subject(), source.toString(), predecessor.entry().id());
+    }
+
+    /** Returns whether this instance knows that no earlier message holds up the sought one. */
+    boolean isNext(InboundMessage inbound, Inbox.Sought sought) {
+        if (sought.subject() == null) return true;
+        var link = order.linkOf(inbound);
+        if (link == null || order.isAsked() || sought.predecessor() != null) return false;
+        var predecessors = requireNonNull(order.predecessors());
+        return predecessors.of(link) != null || predecessors.isFirstOfAll(link);
+    }
+
+    void committed(Message<?> message) {
+        if (order.predecessors() != null) handled.add(message);
+    }
+
+    /** Returns the predecessor of an overdue event, if the queue is owed it and the inbox still lacks it. */
+    EventLink.@Nullable Entry missingBefore(InboundMessage inbound, Message<?> message) throws InterruptedException {
+        var link = order.linkOf(inbound);
+        var predecessor =
+                link == null ? null : requireNonNull(order.predecessors()).of(link);
+        if (predecessor == null || !predecessor.isOwed()) return null;
+        var sought = Inbox.Sought.of(predecessor.keyIn(memory.inbox(), queue, message.source()));
+        return fromStore(() -> memory.looks().look(sought)) == DeduplicationResult.UNSEEN ? predecessor.entry() : null;
+    }
+}

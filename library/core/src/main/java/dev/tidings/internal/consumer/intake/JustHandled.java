@@ -1,0 +1,34 @@
+package dev.tidings.internal.consumer.intake;
+
+import dev.tidings.Message;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/** Remembers the last event of each subject that this instance has handled, so that its follower needs no lookup. Thread-safe. */
+final class JustHandled {
+
+    private static final int SLOTS = 8_192;
+
+    /** By the hash of a subject. A collision of slots costs a lookup. */
+    private final AtomicLongArray events = new AtomicLongArray(SLOTS);
+
+    void add(Message<?> event) {
+        var subject = event.subject();
+        if (subject != null) events.set(slotOf(subject), hashOf(event.source().toString(), event.id()));
+    }
+
+    boolean has(String subject, String source, String id) {
+        return events.get(slotOf(subject)) == hashOf(source, id);
+    }
+
+    private static int slotOf(String subject) {
+        return Math.floorMod(subject.hashCode(), SLOTS);
+    }
+
+    /** FNV-1a with 64 bits, because the 32 bits of {@code hashCode} collide for short ids. */
+    private static long hashOf(String source, String id) {
+        long hash = 0xcbf29ce484222325L;
+        var text = source + ' ' + id;
+        for (int i = 0; i < text.length(); i++) hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
+        return hash;
+    }
+}

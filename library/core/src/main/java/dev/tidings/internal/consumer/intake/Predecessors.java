@@ -1,0 +1,191 @@
+package dev.tidings.internal.consumer.intake;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.internal.broker.Routing;
+import dev.tidings.internal.inbox.LinkedInbox;
+import dev.tidings.internal.publish.TimeOrderedIds;
+import dev.tidings.internal.store.EventLink;
+import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.store.OrderRecords;
+import dev.tidings.internal.store.OrderRecords.Binding;
+import dev.tidings.internal.store.OrderRecords.Start;
+import dev.tidings.internal.subscription.QueueSubscription;
+import dev.tidings.internal.text.KeyPattern;
+import java.net.URI;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the event for which a linked event of one queue must wait (ADR 56). Thread-safe. */
+public final class Predecessors {
+
+    /** An instance that has frozen with the predecessor loses its connection within this time. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    /** For a predecessor that probably never comes. It leaves the instances time to report what they hold. */
+    private static final Duration SHORT_PATIENCE = Duration.ofSeconds(30);
+
+    /** Two databases may disagree on the time by so many microseconds. */
+    private static final long CLOCKS_DIFFER = Duration.ofMinutes(1).toNanos() / 1_000;
+
+    private static final int MOST_ROUTES = 4_096;
+
+    private final String queue;
+    private final OrderRecords records;
+    private final Routing routing;
+
+    /** The type of each own binding; empty for a pattern. */
+    private final Map<Binding, String> types = new HashMap<>();
+
+    /** The bindings whose pattern is only the default of their type. Somebody else may bind fewer keys. */
+    private final Set<Binding> unnamed = new HashSet<>();
+
+    private volatile @Nullable Known known;
+    private volatile boolean isUsed;
+
+    /**
+     * @param type empty if it is unknown
+     * @param isOwed false if the event may never come, although nothing is lost
+     */
+    public record Predecessor(EventLink.Entry entry, String type, boolean isOwed, Duration patience) {
+
+        /** The inbox finds an id by the time in it without a search. */
+        InboxKey keyIn(LinkedInbox inbox, String queue, URI source) {
+            var born = TimeOrderedIds.timeOf(entry.id());
+            var time =
+                    born != null && Duration.between(born, entry.time()).abs().toHours() == 0 ? born : entry.time();
+            return new InboxKey(inbox.consumerOf(queue, type), source, entry.id(), time);
+        }
+    }
+
+    /** @param byRoute caches the earliest start that matches an exchange and a routing key */
+    private record Known(List<Start> starts, boolean hasOldBlockers, Map<Binding, Optional<Start>> byRoute) {
+
+        Known(List<Start> starts, boolean hasOldBlockers) {
+            this(starts, hasOldBlockers, new ConcurrentHashMap<>());
+        }
+    }
+
+    public Predecessors(QueueSubscription subscription, OrderRecords records, Routing routing) {
+        this.queue = subscription.queue();
+        this.records = records;
+        this.routing = routing;
+        var handled = subscription.handledTypes();
+        for (var type : handled.types().all()) {
+            if (!type.isBound() && new KeyPattern(type.routingKey()).matches(queue))
+                types.put(new Binding("", queue), type.name());
+            for (var exchange : handled.exchangesOf(type))
+                for (var key : subscription.keysOf(type)) {
+                    types.put(new Binding(exchange, key), type.name());
+                    if (subscription.bindsWholePattern(type)) unnamed.add(new Binding(exchange, key));
+                }
+        }
+        for (var each : subscription.patterns()) types.putIfAbsent(new Binding(each.exchange(), each.pattern()), "");
+    }
+
+    public Set<Binding> bindings() {
+        return types.keySet();
+    }
+
+    /**
+     * Reads the starts again. The start of this instance has deleted all other bindings. So one that it finds now belongs
+     * to a newer version, and counts while that version is being rolled out.
+     */
+    public synchronized void refresh() throws SQLException {
+        var stored = records.startsOf(queue);
+        var starts = new HashMap<Binding, Start>();
+        var before = known;
+        if (before != null)
+            for (var each : before.starts()) if (types.containsKey(each.binding())) starts.put(each.binding(), each);
+        for (var each : stored.all())
+            if (types.containsKey(each.binding()) || each.isRecent())
+                starts.merge(each.binding(), each, (old, read) -> old.oldest() < read.oldest() ? old : read);
+        known = new Known(List.copyOf(starts.values()), stored.hasOldBlockers());
+    }
+
+    /** Returns whether a linked event has come since the last call. */
+    public boolean takeUse() {
+        boolean wasUsed = isUsed;
+        isUsed = false;
+        return wasUsed;
+    }
+
+    /** Returns whether a binding of the queue matches the event. */
+    boolean isBound(EventLink.Entry event) {
+        return startOf(event) != null;
+    }
+
+    /** Moves the start of a binding back, if it has brought an older event. Call it before that event is handled. */
+    void received(EventLink.Entry event) throws SQLException {
+        if (!isUsed) isUsed = true;
+        var start = startOf(event);
+        if (start == null || event.stamp() >= start.oldest()) return;
+        records.received(queue, start.binding(), event.stamp());
+        lower(start.binding(), event.stamp());
+    }
+
+    private synchronized void lower(Binding binding, long stamp) {
+        var before = requireNonNull(known);
+        var starts = before.starts().stream()
+                .map(each -> each.binding().equals(binding)
+                        ? new Start(binding, each.since(), Math.min(stamp, each.oldest()), each.isRecent())
+                        : each)
+                .toList();
+        known = new Known(starts, before.hasOldBlockers());
+    }
+
+    /** Returns the newest earlier event that the queue may get, or null. */
+    @Nullable
+    Predecessor of(EventLink link) {
+        var own = link.own();
+        for (var entry : link.earlier()) {
+            if (entry.id().equals(own.id()) || routing.mayDrop(entry.exchange())) continue;
+            var start = startOf(entry);
+            if (start == null || (unnamed.contains(start.binding()) && !routing.binds(queue))) {
+                if (entry.hasRouteOf(own)) return new Predecessor(entry, "", false, SHORT_PATIENCE);
+                continue;
+            }
+            // An event that is itself older than the binding shows a backlog, which may hold its predecessor too.
+            if (entry.stamp() < start.oldest() && own.stamp() >= start.since()) continue;
+            var type = types.get(start.binding());
+            return new Predecessor(
+                    entry,
+                    type == null ? "" : type,
+                    type != null && entry.stamp() > start.since() + CLOCKS_DIFFER,
+                    entry.stamp() < start.oldest() ? SHORT_PATIENCE : PATIENCE);
+        }
+        return null;
+    }
+
+    /** Returns whether no stored message can hold up an event that has no predecessor. */
+    boolean isFirstOfAll(EventLink link) {
+        var now = known;
+        return now != null
+                && !now.hasOldBlockers()
+                && link.earlier().size() < EventLink.MOST_ROUTES
+                && link.earlier().stream().noneMatch(each -> isBound(each) || each.hasRouteOf(link.own()));
+    }
+
+    private @Nullable Start startOf(EventLink.Entry event) {
+        var now = known;
+        if (now == null) return null;
+        if (now.byRoute().size() > MOST_ROUTES) now.byRoute().clear();
+        return now.byRoute()
+                .computeIfAbsent(
+                        new Binding(event.exchange(), event.routingKey()),
+                        route -> now.starts().stream()
+                                .filter(each -> each.binding().exchange().equals(route.exchange())
+                                        && new KeyPattern(each.binding().pattern()).matches(route.pattern()))
+                                .min(Comparator.comparingLong(Start::oldest)))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.tidings.internal.store;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the instances of a service share about the order of their queues: since when a queue gets events, and who has its
+ * turn (ADR 56). Each call is a transaction of its own. Thread-safe.
+ */
+public interface OrderRecords {
+
+    /** @param exchange empty for events that go straight to the queue */
+    record Binding(String exchange, String pattern) {}
+
+    /**
+     * @param since the stamp at which the first instance with this binding started
+     * @param oldest the stamp of the oldest event that the queue is known to be owed
+     * @param isRecent whether it is less than an hour old
+     */
+    record Start(Binding binding, long since, long oldest, boolean isRecent) {}
+
+    /** @param hasOldBlockers whether a stored message may block a subject although no new link names it */
+    record Starts(List<Start> all, boolean hasOldBlockers) {}
+
+    /**
+     * Adds the bindings that are new, and forgets all others.
+     *
+     * @param doubted for a new queue, the exchanges that may bring events without a link; null if it takes no turns
+     */
+    void begin(String queue, Set<Binding> bindings, @Nullable Set<String> doubted) throws SQLException;
+
+    Starts startsOf(String queue) throws SQLException;
+
+    /** Notes that a binding has brought an event with this stamp. */
+    void received(String queue, Binding binding, long stamp) throws SQLException;
+
+    /**
+     * @param wants whether the instance can read the queue now
+     * @param isAsked whether the subscription asks for turns, whatever its events are
+     * @param proven exchanges that have brought a message which needs no turn
+     * @param unlinked exchanges that have brought an event without a link
+     * @param neededFor how long such events make the queue take turns; zero if none has come
+     */
+    record Wish(
+            String queue,
+            boolean wants,
+            boolean isAsked,
+            Set<String> proven,
+            Set<String> unlinked,
+            Duration neededFor) {}
+
+    /**
+     * @param unproven while there are any, the queue has one reader
+     * @param isNeeded whether events without a link have come lately
+     * @param isHeld whether the caller has the turn
+     */
+    record Turn(String queue, Set<String> unproven, boolean isNeeded, boolean isHeld) {}
+
+    /**
+     * Takes or renews each turn that is wanted, needed and free, and releases the caller's other ones.
+     *
+     * @param transport each has its own queue of a name, and so its own turn
+     */
+    List<Turn> takeTurns(String instance, String transport, List<Wish> wishes, Duration lease) throws SQLException;
+
+    /** Deletes some expired links. Returns whether there were any. */
+    boolean forgetLinks() throws SQLException;
+}

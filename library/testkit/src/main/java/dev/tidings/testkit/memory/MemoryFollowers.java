@@ -1,0 +1,108 @@
+package dev.tidings.testkit.memory;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.internal.store.ChainPlace;
+import dev.tidings.internal.store.EventLink;
+import dev.tidings.internal.store.FollowerRecords;
+import dev.tidings.internal.store.UnhandledMessage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The followers among the unhandled messages in memory, by the rules of the PostgreSQL store. Thread-safe. */
+final class MemoryFollowers implements FollowerRecords {
+
+    private final MemoryDatabase database;
+    private final MemoryUnhandled unhandled;
+    private final Map<List<String>, Holder> holders = new HashMap<>(); // by queue and instance
+
+    private record Holder(String queue, Instant since, Instant expiresAt) {}
+
+    MemoryFollowers(MemoryDatabase database, MemoryUnhandled unhandled) {
+        this.database = database;
+        this.unhandled = unhandled;
+    }
+
+    @Override
+    public boolean store(List<Follower> followers) {
+        return database.guarded(() -> {
+            followers.forEach(this::store);
+            var first = followers.getFirst().message();
+            return unhandled.next(first.queue(), requireNonNull(first.subject()));
+        });
+    }
+
+    private void store(Follower follower) {
+        var row = unhandled.insert(follower.message());
+        if (row == null) return;
+        row.state = MemoryUnhandledRow.State.BEHIND;
+        var predecessor = follower.predecessor();
+        if (predecessor == null || !mustAwait(follower.message(), predecessor)) return;
+        row.predecessorId = predecessor.id();
+        row.waitsUntil = database.now().plus(follower.patience());
+    }
+
+    private boolean mustAwait(UnhandledMessage event, EventLink.Entry predecessor) {
+        var key = requireNonNull(event.key());
+        var stored = unhandled.rowBeside(key, predecessor.id());
+        if (stored == null) return !unhandled.isHandledBeside(key, predecessor.id());
+        if (!stored.message.blocks())
+            stored.message = stored.message.blocking(
+                    requireNonNull(event.subject()),
+                    new ChainPlace(event.place().publisher(), predecessor.stamp()));
+        return false;
+    }
+
+    @Override
+    public boolean wake(String queue, Collection<String> subjects) {
+        return database.guarded(() -> {
+            boolean hasFreed = false;
+            for (var subject : subjects) hasFreed |= unhandled.next(queue, subject);
+            return hasFreed;
+        });
+    }
+
+    @Override
+    public void hold(String instance, Map<String, Duration> held, Duration validity) {
+        var now = database.now();
+        database.change(() -> held.forEach((queue, longest) ->
+                holders.put(List.of(queue, instance), new Holder(queue, now.minus(longest), now.plus(validity)))));
+    }
+
+    @Override
+    public int stopWaiting(String queue, Duration brokerBehind) {
+        return database.guarded(() -> {
+            var now = database.now();
+            var passed = holders.values().stream()
+                    .filter(each ->
+                            each.queue().equals(queue) && each.expiresAt().isAfter(now))
+                    .map(Holder::since)
+                    .reduce(now.minus(brokerBehind), (one, other) -> one.isBefore(other) ? one : other);
+            var overdue = rowsOf(queue)
+                    .filter(row -> row.waitsUntil != null && row.waitsUntil.isBefore(passed))
+                    .toList();
+            for (var row : overdue) row.waitsUntil = null;
+            for (var row : overdue) unhandled.next(queue, requireNonNull(row.message.subject()));
+            return overdue.size();
+        });
+    }
+
+    @Override
+    public boolean isCrowded(String queue) {
+        return database.guarded(() -> rowsOf(queue)
+                                .filter(row -> row.state == MemoryUnhandledRow.State.BEHIND)
+                                .count()
+                        >= CROWD
+                && rowsOf(queue).anyMatch(row -> row.state == MemoryUnhandledRow.State.RETRY && row.failure == null));
+    }
+
+    private Stream<MemoryUnhandledRow> rowsOf(String queue) {
+        return unhandled.rows(UnhandledFilter.ALL.queue(queue));
+    }
+}

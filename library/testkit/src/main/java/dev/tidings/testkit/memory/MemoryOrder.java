@@ -1,0 +1,118 @@
+package dev.tidings.testkit.memory;
+
+import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.internal.store.EventLink;
+import dev.tidings.internal.store.OrderRecords;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The starts and the turns of queues in memory, by the rules of the PostgreSQL store. Thread-safe. */
+final class MemoryOrder implements OrderRecords {
+
+    private final MemoryDatabase database;
+    private final MemoryUnhandled unhandled;
+    private final MemoryLinks links;
+    private final Map<String, Map<Binding, Start>> starts = new HashMap<>();
+    private final Map<String, Row> turns = new HashMap<>();
+
+    private record Holder(String instance, Instant until) {}
+
+    private static final class Row {
+        final Set<String> unproven = new TreeSet<>();
+        Instant neededUntil = Instant.MIN;
+        final Map<String, Holder> holders = new HashMap<>(); // by transport
+
+        boolean hasOneReader(Instant now) {
+            return neededUntil.isAfter(now) || !unproven.isEmpty();
+        }
+    }
+
+    MemoryOrder(MemoryDatabase database, MemoryUnhandled unhandled, MemoryLinks links) {
+        this.database = database;
+        this.unhandled = unhandled;
+        this.links = links;
+    }
+
+    @Override
+    public void begin(String queue, Set<Binding> bindings, @Nullable Set<String> doubted) {
+        database.change(() -> {
+            long now = EventLink.stampOf(database.now());
+            var own = starts.computeIfAbsent(queue, none -> new HashMap<>());
+            own.keySet().retainAll(bindings);
+            for (var each : bindings) own.putIfAbsent(each, new Start(each, now, now, true));
+            if (doubted == null || turns.containsKey(queue)) return;
+            turns.computeIfAbsent(queue, none -> new Row()).unproven.addAll(doubted);
+        });
+    }
+
+    @Override
+    public Starts startsOf(String queue) {
+        return database.guarded(() -> {
+            long recent = EventLink.stampOf(database.now().minus(Duration.ofHours(1)));
+            long old = EventLink.stampOf(database.now().minus(Duration.ofDays(6)));
+            return new Starts(
+                    starts.getOrDefault(queue, Map.of()).values().stream()
+                            .map(each -> new Start(each.binding(), each.since(), each.oldest(), each.since() > recent))
+                            .toList(),
+                    unhandled
+                            .rows(UnhandledFilter.ALL.queue(queue))
+                            .anyMatch(row -> row.blocks() && row.message.place().stamp() < old));
+        });
+    }
+
+    @Override
+    public void received(String queue, Binding binding, long stamp) {
+        database.change(() -> starts.getOrDefault(queue, new HashMap<>())
+                .computeIfPresent(
+                        binding, (same, old) -> new Start(binding, old.since(), Math.min(stamp, old.oldest()), true)));
+    }
+
+    @Override
+    public List<Turn> takeTurns(String instance, String transport, List<Wish> wishes, Duration lease) {
+        return database.guarded(() -> wishes.stream()
+                .map(wish -> take(instance, transport, wish, lease))
+                .toList());
+    }
+
+    private Turn take(String instance, String transport, Wish wish, Duration lease) {
+        var now = database.now();
+        var row = turns.computeIfAbsent(wish.queue(), none -> new Row());
+        row.unproven.removeAll(wish.proven());
+        row.unproven.addAll(wish.unlinked());
+        if (wish.neededFor().isPositive() && now.plus(wish.neededFor()).isAfter(row.neededUntil))
+            row.neededUntil = now.plus(wish.neededFor());
+        var holder = row.holders.get(transport);
+        boolean isFree = holder == null
+                || holder.instance().equals(instance)
+                || holder.until().isBefore(now);
+        boolean holds = isFree && wish.wants() && (wish.isAsked() || row.hasOneReader(now));
+        if (holds) row.holders.put(transport, new Holder(instance, now.plus(lease)));
+        else if (isFree) row.holders.remove(transport);
+        return new Turn(wish.queue(), Set.copyOf(row.unproven), row.neededUntil.isAfter(now), holds);
+    }
+
+    @Override
+    public boolean forgetLinks() {
+        return database.guarded(links::forget);
+    }
+
+    Set<String> inTurns(Set<String> queues) {
+        return database.guarded(() -> queues.stream()
+                .filter(queue -> turns.containsKey(queue) && turns.get(queue).hasOneReader(database.now()))
+                .collect(Collectors.toSet()));
+    }
+
+    long sumOfStarts(Set<String> queues) {
+        return database.guarded(() -> queues.stream()
+                .flatMap(queue -> starts.getOrDefault(queue, Map.of()).values().stream())
+                .mapToLong(Start::oldest)
+                .sum());
+    }
+}
