@@ -632,28 +632,6 @@ begin
     return not found;
 end $$;
 
--- Returns the link of a subject's next event: the subject, and then four words for each event, the newest first. They
--- are stamp, id, exchange and routing key. It keeps the last event of the newest 16 routes.
-create function outbox_link_after(last_link text, subject text, id text, exchange text, routing_key text)
-    returns text
-    language plpgsql
-as $$
-declare
-    words constant text[] := string_to_array(last_link, ' ');
-    link text;
-    routes int := 0;
-begin
-    link := concat_ws(' ', subject,
-        greatest((extract(epoch from clock_timestamp()) * 1000000)::bigint, words[2]::bigint + 1), id, exchange, routing_key);
-    for i in 2..cardinality(words) by 4 loop
-        continue when i > 2 and words[i + 2] = words[4] and words[i + 3] = words[5];
-        link := concat_ws(' ', link, words[i], words[i + 1], words[i + 2], words[i + 3]);
-        routes := routes + 1;
-        exit when routes = 16;
-    end loop;
-    return link;
-end $$;
-
 -- Links all rows of a transaction whose commit Tidings does not see. The trigger of its first row does the work.
 --
 -- If another transaction has committed a later row of the subject meanwhile, the rows get new ids. So the events leave
@@ -705,11 +683,10 @@ create function outbox_link_event(of_source text, of_subject text, of_id text, o
     set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off
 as $$
 declare
-    subject_word constant text := outbox_link_word(of_subject);
-    id_word constant text := outbox_link_word(of_id);
-    exchange_word constant text := outbox_link_word(of_exchange);
-    key_word constant text := outbox_link_word(of_key);
-    own_scope constant bigint := hashtextextended(concat_ws(' ', of_source, subject_word, exchange_word, key_word), 0);
+    head constant text := outbox_link_word(of_subject) || ' ';
+    route constant text := ' ' || outbox_link_word(of_exchange) || ' ' || outbox_link_word(of_key);
+    own constant text := ' ' || outbox_link_word(of_id) || route;
+    own_scope constant bigint := hashtextextended(of_source || ' ' || head || route, 0);
     made text;
 begin
     -- The events that this transaction has published through a join come first.
@@ -724,14 +701,43 @@ begin
         end if;
     end if;
     insert into outbox_subject as l (source, subject, link)
-    values (of_source, of_subject, outbox_link_after('', subject_word, id_word, exchange_word, key_word))
+    values (of_source, of_subject, head || outbox_link_stamp('') || own)
         on conflict (source, subject) do update
-       set link = outbox_link_after(l.link, subject_word, id_word, exchange_word, key_word), used_on = current_date
+       set link = head || outbox_link_stamp(l.link) || own || outbox_link_kept(l.link), used_on = current_date
     returning l.link into made;
     insert into outbox_link (message_id, scope, expires_at, link)
     values (of_id, own_scope, now() + case when is_new_id then interval '1 hour' else interval '8 days' end, made);
     return made;
 end $$;
+
+-- A link has the subject, and then four words for each event, the newest first. They are stamp, id, exchange and routing
+-- key. Returns the words that the next link keeps: the last event of the newest 16 routes.
+create function outbox_link_kept(last_link text)
+    returns text
+    language plpgsql immutable
+as $$
+declare
+    words constant text[] := string_to_array(last_link, ' ');
+    kept text := '';
+    routes int := 0;
+begin
+    for i in 2..cardinality(words) by 4 loop
+        continue when i > 2 and words[i + 2] = words[4] and words[i + 3] = words[5];
+        kept := kept || ' ' || words[i] || ' ' || words[i + 1] || ' ' || words[i + 2] || ' ' || words[i + 3];
+        routes := routes + 1;
+        exit when routes = 16;
+    end loop;
+    return kept;
+end $$;
+
+-- Returns the stamp of a subject's next event.
+create function outbox_link_stamp(last_link text)
+    returns text
+    language sql
+as $$
+    select greatest((date_part('epoch', clock_timestamp()) * 1000000)::bigint,
+                    nullif(split_part(last_link, ' ', 2), '')::bigint + 1)::text
+$$;
 
 -- Returns a text as one word of a link.
 create function outbox_link_word(value text)
@@ -746,7 +752,8 @@ create function outbox_linked_headers(headers json, link text)
     returns json
     language sql stable
 as $$
-    select (coalesce(headers::jsonb, '{}') || jsonb_build_object('tidings-link', link))::json
+    select case when headers is null then json_build_object('tidings-link', link)
+                else (headers::jsonb || jsonb_build_object('tidings-link', link))::json end
 $$;
 
 -- Deletes up to 10,000 expired links, and as many subjects that have had no event for a week. Returns their number.

@@ -70,7 +70,8 @@ final class Business {
         var savepoint = random.nextInt(5) == 0 ? tx.connection().setSavepoint() : null;
         int number = events++;
         // Without a subject, a joined connection chooses the lane by its identity, which no seed determines.
-        if (random.nextBoolean() || !order.locksRows())
+        // A burst without subjects lets all instances read, which can reorder the first events without a link (ADR 56).
+        if (random.nextBoolean() || !order.locksRows() || !order.hasLinks())
             tx.publish(new Happened(first.subject(), number), routed(random).subject(first.subject()));
         else tx.publish(new Happened("none" + (plan.isFaultless() ? first.number() : number), number), routed(random));
         if (savepoint != null) tx.connection().rollback(savepoint);

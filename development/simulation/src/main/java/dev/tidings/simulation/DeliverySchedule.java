@@ -13,6 +13,7 @@ import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
+import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.Lane;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.OutgoingMessage;
@@ -171,7 +172,9 @@ final class DeliverySchedule {
 
                     @Override
                     public void sent(OutgoingMessage message) {
-                        sentAt.putIfAbsent(String.valueOf(message.properties().messageId()), simulation.now());
+                        var id = String.valueOf(message.properties().messageId());
+                        if (sentAt.putIfAbsent(id, simulation.now()) == null && isOlderThanQueue(message))
+                            ledger.lost(id);
                     }
                 }));
         for (int i = 0; i < plan.consuming(); i++)
@@ -179,7 +182,7 @@ final class DeliverySchedule {
                     new Service(world, "b" + i, traffic.to(storeB), (builder, process) -> consume(builder, process)));
         // A later subscriber would miss earlier messages.
         services.getFirst().start();
-        simulation.run(this::isSubscribed, MOST_STEPS, LONGEST_CHAOS);
+        simulation.run(this::isSubscribed, MOST_STEPS, LONGEST_CALM);
         services.subList(1, plan.consuming()).forEach(Service::start);
         for (int i = 0; i < plan.publishing(); i++) {
             var service =
@@ -190,6 +193,21 @@ final class DeliverySchedule {
         disrupt();
         simulation.run(() -> isOver() || services.stream().noneMatch(Service::isAlive), MOST_STEPS, LONGEST_CHAOS);
         calm();
+    }
+
+    /** A queue is not owed an event that was committed before its start, and that reaches the broker only afterwards. */
+    private boolean isOlderThanQueue(OutgoingMessage message) {
+        var link = EventLink.in(message.properties());
+        if (link == null) return false;
+        try {
+            for (var queue : plan.queues())
+                for (var start :
+                        storeB.primary().parts().order().startsOf(queue).all())
+                    if (link.own().stamp() < start.since()) return true;
+            return false;
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private boolean isSubscribed() {

@@ -47,26 +47,30 @@ create function outbox_link_word(value text) returns text language sql immutable
     select replace(replace(value, '%', '%25'), ' ', '%20')
 $$;
 
--- Returns the link of a subject's next event: the subject, and then four words for each event, the newest first. They
--- are stamp, id, exchange and routing key. It keeps the last event of the newest 16 routes.
-create function outbox_link_after(last_link text, subject text, id text, exchange text, routing_key text)
+-- Returns the stamp of a subject's next event.
+create function outbox_link_stamp(last_link text) returns text language sql as $$
+    select greatest((date_part('epoch', clock_timestamp()) * 1000000)::bigint,
+                    nullif(split_part(last_link, ' ', 2), '')::bigint + 1)::text
+$$;
+
+-- A link has the subject, and then four words for each event, the newest first. They are stamp, id, exchange and routing
+-- key. Returns the words that the next link keeps: the last event of the newest 16 routes.
+create function outbox_link_kept(last_link text)
     returns text
-    language plpgsql
+    language plpgsql immutable
 as $$
 declare
     words constant text[] := string_to_array(last_link, ' ');
-    link text;
+    kept text := '';
     routes int := 0;
 begin
-    link := concat_ws(' ', subject,
-        greatest((extract(epoch from clock_timestamp()) * 1000000)::bigint, words[2]::bigint + 1), id, exchange, routing_key);
     for i in 2..cardinality(words) by 4 loop
         continue when i > 2 and words[i + 2] = words[4] and words[i + 3] = words[5];
-        link := concat_ws(' ', link, words[i], words[i + 1], words[i + 2], words[i + 3]);
+        kept := kept || ' ' || words[i] || ' ' || words[i + 1] || ' ' || words[i + 2] || ' ' || words[i + 3];
         routes := routes + 1;
         exit when routes = 16;
     end loop;
-    return link;
+    return kept;
 end $$;
 
 -- Locks subjects until the transaction ends. All transactions lock in one order, so they cannot deadlock here.
@@ -91,11 +95,10 @@ create function outbox_link_event(of_source text, of_subject text, of_id text, o
     set search_path from current set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off
 as $$
 declare
-    subject_word constant text := outbox_link_word(of_subject);
-    id_word constant text := outbox_link_word(of_id);
-    exchange_word constant text := outbox_link_word(of_exchange);
-    key_word constant text := outbox_link_word(of_key);
-    own_scope constant bigint := hashtextextended(concat_ws(' ', of_source, subject_word, exchange_word, key_word), 0);
+    head constant text := outbox_link_word(of_subject) || ' ';
+    route constant text := ' ' || outbox_link_word(of_exchange) || ' ' || outbox_link_word(of_key);
+    own constant text := ' ' || outbox_link_word(of_id) || route;
+    own_scope constant bigint := hashtextextended(of_source || ' ' || head || route, 0);
     made text;
 begin
     -- The events that this transaction has published through a join come first.
@@ -110,9 +113,9 @@ begin
         end if;
     end if;
     insert into outbox_subject as l (source, subject, link)
-    values (of_source, of_subject, outbox_link_after('', subject_word, id_word, exchange_word, key_word))
+    values (of_source, of_subject, head || outbox_link_stamp('') || own)
         on conflict (source, subject) do update
-       set link = outbox_link_after(l.link, subject_word, id_word, exchange_word, key_word), used_on = current_date
+       set link = head || outbox_link_stamp(l.link) || own || outbox_link_kept(l.link), used_on = current_date
     returning l.link into made;
     insert into outbox_link (message_id, scope, expires_at, link)
     values (of_id, own_scope, now() + case when is_new_id then interval '1 hour' else interval '8 days' end, made);
@@ -121,7 +124,8 @@ end $$;
 
 -- Returns the headers of a row with its link.
 create function outbox_linked_headers(headers json, link text) returns json language sql stable as $$
-    select (coalesce(headers::jsonb, '{}') || jsonb_build_object('tidings-link', link))::json
+    select case when headers is null then json_build_object('tidings-link', link)
+                else (headers::jsonb || jsonb_build_object('tidings-link', link))::json end
 $$;
 
 -- Links all rows of a transaction whose commit Tidings does not see. The trigger of its first row does the work.
@@ -245,8 +249,8 @@ begin
                       case when a.grantee = 0 then 'public' else a.grantee::regrole::text end)
           from pg_class c, aclexplode(c.relacl) a where c.oid = 'outbox'::regclass
         union all
-        select format('grant execute on function outbox_link_word, outbox_link_after, outbox_lock_subjects, outbox_link_event,
-                       outbox_linked_headers, outbox_link_at_commit, outbox_links_forget to %s', a.grantee::regrole)
+        select format('grant execute on function outbox_link_word, outbox_link_stamp, outbox_link_kept, outbox_lock_subjects,
+                       outbox_link_event, outbox_linked_headers, outbox_link_at_commit, outbox_links_forget to %s', a.grantee::regrole)
           from pg_proc p, aclexplode(p.proacl) a where p.oid = 'unhandled_settle(bigint, bigint)'::regprocedure and a.grantee <> 0
     loop
         execute statement;

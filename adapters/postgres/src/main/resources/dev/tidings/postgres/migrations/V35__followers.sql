@@ -41,6 +41,8 @@ create table queue_turn (
     unproven     text[] not null,
     -- Events without a link have come.
     needed_until timestamptz not null default '-infinity',
+    -- When a lease was last found ended without a release.
+    lapsed_at    timestamptz not null default '-infinity',
     -- For each transport on which the queue is read, the instance that has the turn, and until when.
     holders      jsonb not null default '{}'
 ) with (fillfactor = 50, autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 500);
@@ -439,7 +441,7 @@ end $$;
 
 -- Adds what an instance has seen on its queues, and takes, renews or releases their turns. Returns their states.
 create function queue_take_turns(me text, transport text, wishes jsonb, lease_ms bigint)
-    returns table (queue text, unproven text[], is_needed boolean, is_held boolean)
+    returns table (queue text, unproven text[], is_needed boolean, is_held boolean, has_lapsed boolean)
     language plpgsql
     set search_path from current set jit = off
 as $$
@@ -464,6 +466,10 @@ begin
         if wish.needed_ms > 0 then
             turn.needed_until := greatest(old.needed_until, by_now + wish.needed_ms * interval '1 ms');
         end if;
+        if holder ->> 'instance' <> me and (holder ->> 'until')::timestamptz < by_now then
+            turn.lapsed_at := by_now;
+            turn.holders := old.holders - transport;
+        end if;
         if wish.wants and (wish.is_asked or turn.needed_until > by_now or cardinality(turn.unproven) > 0) then
             if holder ->> 'instance' = me or holder is null or (holder ->> 'until')::timestamptz < by_now then
                 turn.holders := old.holders || jsonb_build_object(transport,
@@ -473,9 +479,10 @@ begin
             turn.holders := old.holders - transport;
         end if;
         update queue_turn t
-           set unproven = turn.unproven, needed_until = turn.needed_until, holders = turn.holders
+           set unproven = turn.unproven, needed_until = turn.needed_until, lapsed_at = turn.lapsed_at, holders = turn.holders
          where t.queue = wish.queue and turn is distinct from old;
-        return query select turn.queue, turn.unproven, turn.needed_until > by_now, turn.holders -> transport ->> 'instance' is not distinct from me;
+        return query select turn.queue, turn.unproven, turn.needed_until > by_now, turn.holders -> transport ->> 'instance' is not distinct from me,
+                            turn.lapsed_at > by_now - interval '5 minutes';
     end loop;
 end $$;
 

@@ -7,13 +7,9 @@ import dev.tidings.benchmarks.contender.WatchedStore.Watch;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
-import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** Tidings' outbox: publishes in transactions, or relays waiting rows. */
 public final class OutboxContender implements Contender {
-
-    private static final int SUBJECTS = 10_000;
 
     private final Place place;
     private final HikariDataSource pool;
@@ -32,13 +28,8 @@ public final class OutboxContender implements Contender {
                 writers.gone(rows);
             }
         })) {
-            writers.run(pace.seconds(), () -> tidings.inTransaction(tx -> tx.publish(event())));
+            writers.run(pace.seconds(), () -> tidings.inTransaction(tx -> tx.publish(TidingsContender.event(0))));
         }
-    }
-
-    private static Measured event() {
-        var subject = new UUID(0x018f5a3e00007000L, ThreadLocalRandom.current().nextLong(SUBJECTS));
-        return new Measured(subject, 0, TidingsContender.FILLER);
     }
 
     /** Relays waiting rows. The latencies are those of the claims. */
@@ -73,7 +64,7 @@ public final class OutboxContender implements Contender {
 
     @Override
     public String publishing() {
-        return Writers.COUNT + " threads, transact(tx -> tx.publish(record)), " + SUBJECTS
+        return Writers.COUNT + " threads, transact(tx -> tx.publish(record)), " + TidingsContender.SUBJECTS
                 + " subjects, the relay in the same process, batches of " + RelaySettings.DEFAULT.batch();
     }
 

@@ -5,7 +5,7 @@ import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
-import java.util.Collections;
+import java.util.stream.Stream;
 
 /** Tidings with default settings, as the consumer of a queue in PostgreSQL. */
 public final class QueueContender implements Contender {
@@ -31,7 +31,9 @@ public final class QueueContender implements Contender {
             tidings.start();
             for (int left = messages; left > 0; left -= PUBLISHED_TOGETHER)
                 tidings.publisher()
-                        .publishAll(Collections.nCopies(Math.min(left, PUBLISHED_TOGETHER), TidingsContender.event(0)));
+                        .publishAll(Stream.generate(() -> TidingsContender.event(0))
+                                .limit(Math.min(left, PUBLISHED_TOGETHER))
+                                .toList());
         }
     }
 

@@ -6,12 +6,13 @@ import dev.tidings.json.CloudEventsJson;
 import dev.tidings.rabbitmq.RabbitBroker;
 import java.net.URI;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Tidings through its public interfaces, with events as JSON. */
 public final class TidingsContender implements Contender {
 
     private static final int CONCURRENCY = Load.IN_FLIGHT / 2;
-    private static final UUID ORDER = UUID.fromString("018f5a3e-0000-7000-8000-000000000000");
+    static final int SUBJECTS = 10_000;
 
     /** Together with data and envelope, it gives a body of {@link Load#BODY_BYTES}, sometimes a digit more or less. */
     static final String FILLER = "x".repeat(534);
@@ -52,7 +53,8 @@ public final class TidingsContender implements Contender {
     }
 
     public static Measured event(long sentAt) {
-        return new Measured(ORDER, sentAt, FILLER);
+        var order = new UUID(0x018f5a3e00007000L, ThreadLocalRandom.current().nextLong(SUBJECTS));
+        return new Measured(order, sentAt, FILLER);
     }
 
     @Override

@@ -204,7 +204,14 @@ public final class DatabaseStage implements AutoCloseable {
     /** Empties the inbox of a service that only subscribes. */
     public void forgetInbox(String schema) throws SQLException {
         execute("truncate " + schema + ".inbox");
+        forgetLinks();
         tidy("bench.account");
+    }
+
+    /** Otherwise the next event of a subject would wait for one that an emptied inbox has lost. */
+    private void forgetLinks() throws SQLException {
+        execute("delete from tidings.outbox_subject");
+        tidy("tidings.outbox_subject");
     }
 
     /** Deletes all traces of orders, for all contenders. */
@@ -224,6 +231,7 @@ public final class DatabaseStage implements AutoCloseable {
     public void forgetInboxes() throws SQLException {
         execute("truncate tidings.inbox");
         execute("truncate reader.inbox");
+        forgetLinks();
         tidy("bench.account");
     }
 

@@ -1,7 +1,6 @@
 package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.Pace;
-import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.contender.SharedTurn;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.service.Books;
@@ -24,7 +23,6 @@ record DepositTurns(DatabaseStage database, SharedTurn shared) {
             database.execute("drop table if exists " + table + "; " + Books.script(table));
             database.tidy(table);
         }
-        database.forgetInbox(Schemas.SCHEMA);
         shared.begin(variant, untimed);
     }
 

@@ -110,17 +110,18 @@ public final class PairTurns implements AutoCloseable {
             commits += published.messages();
             return subscriber.until(published.messages()).withCostOf(published);
         });
-        // A row that is left may be sent again, which needs the inbox of this turn.
         database.awaitEmpty(pair.publisher.own(Schemas.SCHEMA) + ".outbox");
         CommitToEffect.requireOneEffectEach(database, commits);
         return measured;
     }
 
-    /** Does not analyze the Spring stack's empty tables, which would lead the planner to scan them. */
+    /**
+     * Does not analyze the Spring stack's empty tables, which would lead the planner to scan them. Tidings keeps its inbox,
+     * because links name the events of earlier turns.
+     */
     private void tidy(Crew.Member next) throws SQLException {
         database.execute("truncate " + SpringStack.PUBLICATIONS);
         database.execute("truncate " + SpringStack.HANDLED);
-        database.forgetInbox(next.own(Schemas.READER));
         database.tidy(next.own(Schemas.SCHEMA) + ".outbox", Books.SENT, Books.RECEIVED);
     }
 

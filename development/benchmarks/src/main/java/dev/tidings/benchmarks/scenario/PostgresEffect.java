@@ -91,7 +91,6 @@ public final class PostgresEffect implements Scenario.InSteps {
         database.awaitEmpty(SpringStack.PUBLICATIONS, WithScheduler.TASKS, store + ".outbox", queues + ".message");
         database.execute("truncate " + SpringStack.PUBLICATIONS);
         database.execute("truncate " + WithScheduler.TASKS);
-        database.forgetInbox(store);
         database.tidy(store + ".outbox", queues + ".message", queues + ".taken", queues + ".mark");
     }
 }

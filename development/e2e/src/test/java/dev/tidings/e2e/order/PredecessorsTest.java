@@ -146,6 +146,25 @@ class PredecessorsTest {
     }
 
     @Test
+    void a_renamed_queue_waits_for_an_event_that_its_former_name_was_owed() {
+        registry.subscriber(UnaryOperator.identity(), Moved.class).close();
+        publish(publisher, new Moved("ada", 1));
+        await().until(() -> registry.count("{schema}_customers.outbox") == 0);
+        registry.sql.queryForList("select tidings_broker.drop_queue(?)", registry.queue);
+        registry.start(registry.builder("shipping")
+                .store(PostgresStore.of(registry.pool, registry.name))
+                .subscribe(Subscription.of(registry.queue + ".renamed")
+                        .formerly(registry.queue)
+                        .on(Moved.class, (message, tx) -> {})));
+
+        await().until(() -> {
+            publish(publisher, new Moved("ada", 2));
+            return registry.count("{schema}.unhandled where predecessor_id is not null") > 0;
+        });
+        assertThat(registry.count("{schema}.inbox")).isZero();
+    }
+
+    @Test
     void an_event_whose_handler_was_deleted_blocks_nothing() {
         registry.subscriber(UnaryOperator.identity(), Moved.class, Billed.class).close();
         registry.subscribers(1, Moved.class);

@@ -168,7 +168,10 @@ final class ConsumerFactory {
         returnReaders.add(returns);
         var predecessors = subscription.followsLinks()
                 ? new Predecessors(
-                        subscription, store.order(), parts.broker().admin().routing())
+                        subscription,
+                        store.order(),
+                        parts.broker().admin().routing(),
+                        store.memory().inbox())
                 : null;
         var order =
                 new QueueOrder(subscription.ordering(), subscription.isOrdered(), subscription.types(), predecessors);

@@ -198,7 +198,7 @@ final class Fetching {
                     "events without a link need one reader, queue={}; this instance has the turn",
                     subscription.queue());
         reading = wanted;
-        broker.admin().turns().set(subscription.queue(), wanted == Reading.IN_TURN);
+        broker.admin().turns().set(subscription.queue(), turn.awaitsOthers(wanted));
     }
 
     private boolean isCutOff() {
@@ -272,6 +272,9 @@ final class Fetching {
     private void consume() {
         var deliveries = handOver.held();
         Consumer<Delivery> holding = delivery -> receiver.accept(deliveries.add(delivery, environment.nanoTime()));
+        broker.admin().turns().set(subscription.queue(), turn.awaitsOthers(reading));
+        log.debug(
+                "fetching begins, queue={} reading={} prefetch={}", subscription.queue(), reading, handOver.prefetch());
         turn.began(reading);
         handOver.began(parts.source().consume(handOver.prefetch(), isInOrder(reading), holding));
     }

@@ -185,12 +185,19 @@ final class OrderWatch {
             if (wish != null) wishes.put(wish, each.turn);
         }
         if (wishes.isEmpty()) return false;
+        for (var each : queues) if (each.turn.endsTrial()) each.consumer.noteOldest();
         long askedAt = environment.nanoTime();
         var turns = store
                 .order()
                 .takeTurns(store.instance(), broker.system(), List.copyOf(wishes.keySet()), QueueTurn.LEASE)
                 .stream()
                 .collect(Collectors.toMap(OrderRecords.Turn::queue, Function.identity()));
+        for (var each : queues) {
+            var turn = turns.get(each.consumer.queue());
+            var predecessors = each.order.predecessors();
+            // The former reader may have found older events.
+            if (predecessors != null && turn != null && each.turn.beginsWith(turn)) predecessors.refresh();
+        }
         wishes.forEach((wish, turn) -> turn.answered(wish, requireNonNull(turns.get(wish.queue())), askedAt));
         return true;
     }

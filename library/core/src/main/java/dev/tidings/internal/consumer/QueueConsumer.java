@@ -24,6 +24,7 @@ import dev.tidings.internal.store.Claimed;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -119,6 +120,11 @@ final class QueueConsumer {
         return Duration.ofNanos(longest);
     }
 
+    /** Tells the store of the oldest events that are here, so that other instances wait for them. */
+    void noteOldest() throws SQLException {
+        for (var each : workers.unfinished()) parts.ordering().order().received(each);
+    }
+
     /** Returns the exchanges whose events may have a subject. */
     Set<String> doubtedExchanges() {
         var exchanges = new TreeSet<String>();
@@ -183,7 +189,9 @@ final class QueueConsumer {
 
             @Override
             public List<InboundMessage> takeWaiting() {
-                return workers.takeReturned();
+                var taken = workers.takeReturned();
+                taken.forEach(order::ended); // the store keeps their places
+                return taken;
             }
         };
     }

@@ -67,6 +67,7 @@ final class QueueTurn {
     private boolean wants = true;
     private boolean mayHold;
     private @Nullable Long heldSince;
+    private boolean hasLapsed;
     private boolean readsAlone;
     private boolean hasMisfit;
 
@@ -114,6 +115,14 @@ final class QueueTurn {
         if (!needsTurns && unproven.isEmpty()) return Reading.SHARED;
         if (heldSince == null || environment.nanoTime() - heldSince > LEASE.toNanos() / 10 * 9) return Reading.NONE;
         return needsTurns ? Reading.IN_TURN : Reading.ON_TRIAL;
+    }
+
+    /**
+     * Returns whether a consumption must wait until the broker shows no other consumer. A trial does that only after a
+     * lapse, so that it can run beside an earlier release.
+     */
+    synchronized boolean awaitsOthers(Reading reading) {
+        return reading == Reading.IN_TURN || (reading == Reading.ON_TRIAL && hasLapsed);
     }
 
     /** Reports a new consumption. */
@@ -222,6 +231,17 @@ final class QueueTurn {
         return new Wish(queue, wants, order.isAsked(), Set.copyOf(proven), Set.copyOf(unlinked), neededFor);
     }
 
+    /** Returns whether the next wish may let the other instances read. */
+    synchronized boolean endsTrial() {
+        return !proven.isEmpty();
+    }
+
+    /** Returns whether this answer lets the instance read after another one. */
+    synchronized boolean beginsWith(Turn turn) {
+        return reading() == Reading.NONE
+                && (turn.isHeld() || (!turn.isNeeded() && turn.unproven().isEmpty()));
+    }
+
     /** Returns the wish that releases the turn, or null. */
     @Nullable
     Wish lastWish() {
@@ -251,6 +271,7 @@ final class QueueTurn {
             unproven.removeAll(proven);
             isKnown = true;
             isNeeded = turn.isNeeded();
+            hasLapsed = turn.hasLapsed();
             mayHold = turn.isHeld();
             heldSince = turn.isHeld() && wants ? Long.valueOf(askedAt) : null;
             update();

@@ -87,6 +87,11 @@ public final class LinkedInbox implements Inbox {
                 .next();
     }
 
+    /** Returns by type the queues that share the entries of a queue. An empty type stands for all others. */
+    public Map<String, Set<String>> familiesOf(String queue) {
+        return families.getOrDefault(queue, Map.of());
+    }
+
     /** Returns the consumer for the key of a message. */
     public String consumerOf(String queue, @Nullable String type) {
         var byType = consumers.get(queue);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header by which an event names its predecessors (ADR 56). The function {@code outbox_link_after} in PostgreSQL
+ * The header by which an event names its predecessors (ADR 56). The function {@code outbox_link_event} in PostgreSQL
  * writes the same text.
  *
  * @param earlier the subject's last event on each route, the newest first

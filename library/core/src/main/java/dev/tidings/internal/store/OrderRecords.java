@@ -56,8 +56,9 @@ public interface OrderRecords {
      * @param unproven while there are any, the queue has one reader
      * @param isNeeded whether events without a link have come lately
      * @param isHeld whether the caller has the turn
+     * @param hasLapsed whether a lease has ended lately without a release. Its holder may still have deliveries
      */
-    record Turn(String queue, Set<String> unproven, boolean isNeeded, boolean isHeld) {}
+    record Turn(String queue, Set<String> unproven, boolean isNeeded, boolean isHeld, boolean hasLapsed) {}
 
     /**
      * Takes or renews each turn that is wanted, needed and free, and releases the caller's other ones.

@@ -286,7 +286,7 @@ final class MemoryClient implements Broker {
         if (queue == null || readers.containsKey(wish)) return;
         var reader = new MemoryReader(queue, wish.prefetch, wish.receiver, connectionThread);
         readers.put(wish, reader);
-        queue.join(reader, admin.turns().isTaken(wish.queue));
+        queue.join(reader, () -> admin.turns().isTaken(wish.queue));
     }
 
     /** Stops deliveries. The reader stays, so that delivered messages can still be settled. */

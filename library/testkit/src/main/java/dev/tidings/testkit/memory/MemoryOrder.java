@@ -27,6 +27,7 @@ final class MemoryOrder implements OrderRecords {
     private static final class Row {
         final Set<String> unproven = new TreeSet<>();
         Instant neededUntil = Instant.MIN;
+        Instant lapsedAt = Instant.MIN;
         final Map<String, Holder> holders = new HashMap<>(); // by transport
 
         boolean hasOneReader(Instant now) {
@@ -92,10 +93,16 @@ final class MemoryOrder implements OrderRecords {
         boolean isFree = holder == null
                 || holder.instance().equals(instance)
                 || holder.until().isBefore(now);
+        if (isFree && holder != null && !holder.instance().equals(instance)) row.lapsedAt = now;
         boolean holds = isFree && wish.wants() && (wish.isAsked() || row.hasOneReader(now));
         if (holds) row.holders.put(transport, new Holder(instance, now.plus(lease)));
         else if (isFree) row.holders.remove(transport);
-        return new Turn(wish.queue(), Set.copyOf(row.unproven), row.neededUntil.isAfter(now), holds);
+        return new Turn(
+                wish.queue(),
+                Set.copyOf(row.unproven),
+                row.neededUntil.isAfter(now),
+                holds,
+                row.lapsedAt.isAfter(now.minus(Duration.ofMinutes(5))));
     }
 
     @Override

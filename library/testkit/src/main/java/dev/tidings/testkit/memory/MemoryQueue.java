@@ -7,7 +7,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * A queue with its readers, which take turns. Returned messages come first, in the order of their return, as in
@@ -21,7 +24,7 @@ final class MemoryQueue {
     private final Deque<Stored> returned = new ArrayDeque<>();
     private final Deque<Stored> fresh = new ArrayDeque<>();
     private final Deque<MemoryReader> readers = new ArrayDeque<>();
-    private final Deque<MemoryReader> standingBy = new ArrayDeque<>();
+    private final Map<MemoryReader, BooleanSupplier> standingBy = new LinkedHashMap<>();
     private long next;
 
     /** @param oneAtATime whether only the first reader gets messages */
@@ -49,8 +52,8 @@ final class MemoryQueue {
     }
 
     /** @param isAlone whether the reader waits until the others have left */
-    synchronized void join(MemoryReader reader, boolean isAlone) {
-        (isAlone ? standingBy : readers).add(reader);
+    synchronized void join(MemoryReader reader, BooleanSupplier isAlone) {
+        standingBy.put(reader, isAlone);
         handOut();
     }
 
@@ -79,7 +82,12 @@ final class MemoryQueue {
 
     /** Delivers waiting messages to readers with room, in turn. */
     synchronized void handOut() {
-        if (readers.isEmpty() && !standingBy.isEmpty()) readers.add(standingBy.removeFirst());
+        for (var each = standingBy.entrySet().iterator(); each.hasNext(); ) {
+            var waiting = each.next();
+            if (!readers.isEmpty() && waiting.getValue().getAsBoolean()) continue;
+            readers.add(waiting.getKey());
+            each.remove();
+        }
         if (oneAtATime) {
             var active = readers.peekFirst();
             if (active != null) while (offerNext(active)) {}

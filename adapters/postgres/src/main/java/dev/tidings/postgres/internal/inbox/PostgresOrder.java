@@ -88,7 +88,11 @@ public record PostgresOrder(Database database, Schema schema) implements OrderRe
 
     private static Turn turn(ResultSet row) throws SQLException {
         return new Turn(
-                row.getString(1), Set.of((String[]) row.getArray(2).getArray()), row.getBoolean(3), row.getBoolean(4));
+                row.getString(1),
+                Set.of((String[]) row.getArray(2).getArray()),
+                row.getBoolean(3),
+                row.getBoolean(4),
+                row.getBoolean(5));
     }
 
     @Override

@@ -33,6 +33,11 @@ public final class Followers {
     /** The events that end within this time share a look. */
     private static final Duration GATHERS = Duration.ofMillis(20);
 
+    /** After so many looks that have found nothing, followers are rare, and the looks take longer rests. */
+    private static final int IDLE_LOOKS = 50;
+
+    private static final Duration GATHERS_WHEN_IDLE = Duration.ofMillis(100);
+
     private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
     private static final Duration THROTTLE = Duration.ofSeconds(1);
     private static final int COUNTED_EVERY = 1_000;
@@ -120,6 +125,8 @@ public final class Followers {
 
     private final class Looks implements BackgroundTask.Pass {
 
+        private int inVain;
+
         /** After a failure, the sweep of the {@link ReturnReader} finds the followers. */
         @Override
         public Duration run() throws SQLException {
@@ -129,8 +136,10 @@ public final class Followers {
             }
             var subjects = new TreeSet<>(ended);
             ended.removeAll(subjects);
-            if (records.wake(queue, subjects)) returns.wake();
-            return GATHERS;
+            boolean hasFound = records.wake(queue, subjects);
+            if (hasFound) returns.wake();
+            inVain = hasFound ? 0 : Math.min(inVain + 1, IDLE_LOOKS);
+            return inVain < IDLE_LOOKS ? GATHERS : GATHERS_WHEN_IDLE;
         }
 
         @Override

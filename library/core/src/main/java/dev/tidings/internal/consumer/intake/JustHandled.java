@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /** Remembers the last event of each subject that this instance has handled, so that its follower needs no lookup. Thread-safe. */
 final class JustHandled {
 
-    private static final int SLOTS = 8_192;
+    private static final int SLOTS = 32_768;
 
     /** By the hash of a subject. A collision of slots costs a lookup. */
     private final AtomicLongArray events = new AtomicLongArray(SLOTS);

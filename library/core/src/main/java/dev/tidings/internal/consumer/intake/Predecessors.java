@@ -42,6 +42,7 @@ public final class Predecessors {
     private final String queue;
     private final OrderRecords records;
     private final Routing routing;
+    private final LinkedInbox inbox;
 
     /** The type of each own binding; empty for a pattern. */
     private final Map<Binding, String> types = new HashMap<>();
@@ -50,6 +51,7 @@ public final class Predecessors {
     private final Set<Binding> unnamed = new HashSet<>();
 
     private volatile @Nullable Known known;
+    private volatile Map<String, Set<String>> families = Map.of();
     private volatile boolean isUsed;
 
     /**
@@ -75,7 +77,8 @@ public final class Predecessors {
         }
     }
 
-    public Predecessors(QueueSubscription subscription, OrderRecords records, Routing routing) {
+    public Predecessors(QueueSubscription subscription, OrderRecords records, Routing routing, LinkedInbox inbox) {
+        this.inbox = inbox;
         this.queue = subscription.queue();
         this.records = records;
         this.routing = routing;
@@ -109,7 +112,32 @@ public final class Predecessors {
         for (var each : stored.all())
             if (types.containsKey(each.binding()) || each.isRecent())
                 starts.merge(each.binding(), each, (old, read) -> old.oldest() < read.oldest() ? old : read);
+        var linked = inbox.familiesOf(queue);
+        inherit(linked, starts);
         known = new Known(List.copyOf(starts.values()), stored.hasOldBlockers());
+        families = linked;
+    }
+
+    /** A queue that continues the work of another is owed the same events. */
+    private void inherit(Map<String, Set<String>> byType, Map<Binding, Start> starts) throws SQLException {
+        for (var former : byType.values().stream()
+                .flatMap(Set::stream)
+                .filter(each -> !each.equals(queue))
+                .distinct()
+                .toList())
+            for (var old : records.startsOf(former).all()) {
+                var type = types.get(old.binding());
+                if (type != null
+                        && byType.getOrDefault(type, byType.getOrDefault("", Set.of()))
+                                .contains(former))
+                    starts.computeIfPresent(
+                            old.binding(),
+                            (binding, own) -> new Start(
+                                    binding,
+                                    Math.min(own.since(), old.since()),
+                                    Math.min(own.oldest(), old.oldest()),
+                                    own.isRecent()));
+            }
     }
 
     /** Returns whether a linked event has come since the last call. */
@@ -127,6 +155,7 @@ public final class Predecessors {
     /** Moves the start of a binding back, if it has brought an older event. Call it before that event is handled. */
     void received(EventLink.Entry event) throws SQLException {
         if (!isUsed) isUsed = true;
+        if (!inbox.familiesOf(queue).equals(families)) refresh();
         var start = startOf(event);
         if (start == null || event.stamp() >= start.oldest()) return;
         records.received(queue, start.binding(), event.stamp());

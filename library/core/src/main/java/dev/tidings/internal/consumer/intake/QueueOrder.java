@@ -9,6 +9,7 @@ import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.internal.transaction.TransactionOrder;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.UnknownTypeException;
+import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which messages of one queue have an order, and which. Thread-safe. */
@@ -56,6 +57,12 @@ public final class QueueOrder {
         var message = link == null ? null : inbound.decoded();
         if (link == null || message == null) return link;
         return message.id().equals(link.own().id()) && link.subject().equals(message.subject()) ? link : null;
+    }
+
+    /** Moves the start of the queue back, if this is an older event. */
+    public void received(InboundMessage inbound) throws SQLException {
+        var link = linkOf(inbound);
+        if (link != null) requireNonNull(predecessors).received(link.own());
     }
 
     /** Returns whether only the order of the broker can order this event. It decodes a message without a link. */
