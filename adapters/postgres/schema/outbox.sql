@@ -65,7 +65,7 @@ CREATE INDEX outbox_tried ON outbox (outbox_obstacle(lane, exchange, routing_key
 -- Finds the rows that a transaction must link.
 CREATE INDEX outbox_unlinked ON outbox (unlinked_in) WHERE unlinked_in IS NOT NULL;
 
-CREATE CONSTRAINT TRIGGER outbox_link_at_commit AFTER INSERT ON outbox DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.unlinked_in IS NOT NULL) EXECUTE FUNCTION outbox_link_at_commit();
+CREATE CONSTRAINT TRIGGER outbox_link_at_commit AFTER INSERT ON outbox DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.unlinked_in = pg_current_xact_id()) EXECUTE FUNCTION outbox_link_at_commit();
 
 CREATE TRIGGER archive_copy AFTER DELETE ON outbox REFERENCING OLD TABLE AS deleted_rows FOR EACH STATEMENT EXECUTE FUNCTION archive_copy();
 

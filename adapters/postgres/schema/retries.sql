@@ -151,7 +151,7 @@ as $$
     select pg_advisory_xact_lock(hashtext('unhandled'::regclass::oid::text || ' ' || queue), hashtext(subject))
 $$;
 
--- Records the bindings of a queue at the start of an instance, and forgets the others. A new queue that may get events
+-- Records the bindings of an instance, and forgets those that no running instance has. A new queue that may get events
 -- without a link has one reader until it knows better. "doubted" is null if its instances never take turns.
 create function queue_begin(of_queue text, exchanges text[], patterns text[], doubted text[])
     returns void
@@ -164,7 +164,8 @@ begin
     perform pg_advisory_xact_lock(hashtext('queue_start'::regclass::oid::text), hashtext(of_queue));
     delete from queue_holder h where h.queue = of_queue and h.expires_at < now();
     delete from queue_start s
-     where s.queue = of_queue and (s.exchange, s.pattern) not in (select * from unnest(exchanges, patterns));
+     where s.queue = of_queue and (s.exchange, s.pattern) not in (select * from unnest(exchanges, patterns)
+                                                                 union select * from queue_used_bindings(of_queue));
     insert into queue_start select of_queue, b.exchange, b.pattern, by_now, by_now from unnest(exchanges, patterns) b (exchange, pattern)
         on conflict do nothing;
     insert into queue_turn (queue, unproven) select of_queue, doubted where doubted is not null on conflict do nothing;
@@ -215,6 +216,20 @@ begin
         return query select turn.queue, turn.unproven, turn.needed_until > by_now, turn.holders -> transport ->> 'instance' is not distinct from me,
                             turn.lapsed_at > by_now - interval '5 minutes';
     end loop;
+end $$;
+
+-- Returns the bindings of a queue that running instances declare. A role may lack the rights on that record.
+create function queue_used_bindings(of_queue text)
+    returns TABLE(exchange text, pattern text)
+    language plpgsql stable
+    set search_path = tidings set jit = off
+as $$
+begin
+    return query
+    select split_part(b, ' ', 3), case when split_part(b, ' ', 3) = '' then of_queue else split_part(b, ' ', 4) end
+      from service_running() r, unnest(r.bindings) b where split_part(b, ' ', 1) = of_queue;
+exception when insufficient_privilege then
+    return;
 end $$;
 
 -- Does the same, but returns false instead of waiting.
@@ -675,6 +690,25 @@ begin
     select array_agg(e.subject) into subjects from ended e;
     perform unhandled_wake(of_queue, subjects);
     return coalesce(cardinality(subjects), 0);
+end $$;
+
+-- Lets the later messages of its subject pass a claimed one. Returns whether one is due now.
+create function unhandled_unblock(claimed bigint, token bigint)
+    returns boolean
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set jit = off
+as $$
+declare
+    own unhandled;
+begin
+    select * into own from unhandled u where u.id = claimed;
+    if not found or own.claim <> token or not own.blocks then
+        return false;
+    end if;
+    perform lock_subject(own.queue, own.subject);
+    update unhandled u set blocks = false, leads = false where u.id = claimed and u.claim = token;
+    return unhandled_next(own.queue, own.subject, 0);
 end $$;
 
 -- Frees the followers of events that have just ended. Returns whether one is due now.

@@ -222,6 +222,7 @@ interface PlansContract {
                         "outbox_routes_upkeep",
                         "outbox_unrouted_keep",
                         "queue_begin",
+                        "queue_used_bindings",
                         "queue_take_turns",
                         "saga_begin",
                         "saga_event_keep",

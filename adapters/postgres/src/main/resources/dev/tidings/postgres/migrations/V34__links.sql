@@ -170,7 +170,10 @@ begin
 end $$;
 
 create constraint trigger outbox_link_at_commit after insert on outbox initially deferred
-    for each row when (new.unlinked_in is not null) execute function outbox_link_at_commit();
+    for each row when (new.unlinked_in = pg_current_xact_id()) execute function outbox_link_at_commit();
+
+-- Bulk loaders turn ordinary triggers off. A row that logical replication brings names another transaction.
+alter table outbox enable always trigger outbox_link_at_commit;
 
 -- Deletes up to 10,000 expired links, and as many subjects that have had no event for a week. Returns their number.
 create function outbox_links_forget()

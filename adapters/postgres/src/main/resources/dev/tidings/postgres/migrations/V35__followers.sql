@@ -166,6 +166,25 @@ begin
     return has_freed;
 end $$;
 
+-- Lets the later messages of its subject pass a claimed one. Returns whether one is due now.
+create function unhandled_unblock(claimed bigint, token bigint)
+    returns boolean
+    language plpgsql
+    set search_path from current set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set jit = off
+as $$
+declare
+    own unhandled;
+begin
+    select * into own from unhandled u where u.id = claimed;
+    if not found or own.claim <> token or not own.blocks then
+        return false;
+    end if;
+    perform lock_subject(own.queue, own.subject);
+    update unhandled u set blocks = false, leads = false where u.id = claimed and u.claim = token;
+    return unhandled_next(own.queue, own.subject, 0);
+end $$;
+
 -- Frees the followers of events that have just ended. Returns whether one is due now.
 create function unhandled_wake(of_queue text, subjects text[])
     returns boolean
@@ -420,7 +439,21 @@ begin
      order by k.ord;
 end $$;
 
--- Records the bindings of a queue at the start of an instance, and forgets the others. A new queue that may get events
+-- Returns the bindings of a queue that running instances declare. A role may lack the rights on that record.
+create function queue_used_bindings(of_queue text)
+    returns table (exchange text, pattern text)
+    language plpgsql stable
+    set search_path from current set jit = off
+as $$
+begin
+    return query
+    select split_part(b, ' ', 3), case when split_part(b, ' ', 3) = '' then of_queue else split_part(b, ' ', 4) end
+      from service_running() r, unnest(r.bindings) b where split_part(b, ' ', 1) = of_queue;
+exception when insufficient_privilege then
+    return;
+end $$;
+
+-- Records the bindings of an instance, and forgets those that no running instance has. A new queue that may get events
 -- without a link has one reader until it knows better. "doubted" is null if its instances never take turns.
 create function queue_begin(of_queue text, exchanges text[], patterns text[], doubted text[])
     returns void
@@ -433,7 +466,8 @@ begin
     perform pg_advisory_xact_lock(hashtext('queue_start'::regclass::oid::text), hashtext(of_queue));
     delete from queue_holder h where h.queue = of_queue and h.expires_at < now();
     delete from queue_start s
-     where s.queue = of_queue and (s.exchange, s.pattern) not in (select * from unnest(exchanges, patterns));
+     where s.queue = of_queue and (s.exchange, s.pattern) not in (select * from unnest(exchanges, patterns)
+                                                                 union select * from queue_used_bindings(of_queue));
     insert into queue_start select of_queue, b.exchange, b.pattern, by_now, by_now from unnest(exchanges, patterns) b (exchange, pattern)
         on conflict do nothing;
     insert into queue_turn (queue, unproven) select of_queue, doubted where doubted is not null on conflict do nothing;
@@ -771,7 +805,8 @@ begin
           from pg_class c, aclexplode(c.relacl) a where c.oid = 'unhandled'::regclass
         union all
         select format('grant execute on function unhandled_before, unhandled_first, unhandled_must_await, unhandled_next,
-                       unhandled_wake, unhandled_stop_waiting, queue_begin, queue_take_turns to %s', a.grantee::regrole)
+                       unhandled_wake, unhandled_unblock, unhandled_stop_waiting, queue_used_bindings, queue_begin,
+                       queue_take_turns to %s', a.grantee::regrole)
           from pg_proc p, aclexplode(p.proacl) a where p.oid = 'unhandled_settle(bigint, bigint)'::regprocedure and a.grantee <> 0
     loop
         execute statement;

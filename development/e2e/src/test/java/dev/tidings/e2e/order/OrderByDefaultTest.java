@@ -5,27 +5,33 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.Delivery;
 import dev.tidings.RetryAfter;
 import dev.tidings.Tidings;
 import dev.tidings.e2e.change.Transport;
 import dev.tidings.e2e.order.Registry.Billed;
 import dev.tidings.e2e.order.Registry.Moved;
+import dev.tidings.testkit.rabbit.RabbitNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A subject is enough: no row lock, no setting, and several instances. */
 @Tag("rabbitmq")
@@ -213,6 +219,30 @@ class OrderByDefaultTest {
         registry.awaitInOrder(100, 2);
         assertThat(registry.count("(select distinct instance from {schema}.effect) used"))
                 .isOne();
+    }
+
+    @Test
+    void a_plain_client_reads_linked_events_in_their_order_and_with_bodies_that_have_no_link() throws Exception {
+        var publisher = publisherTo(1, Transport.RABBITMQ, Moved.class);
+        var factory = new ConnectionFactory();
+        factory.setUri(RabbitNode.shared().uri());
+        try (var connection = factory.newConnection()) {
+            var channel = connection.createChannel();
+            var queue = channel.queueDeclare().getQueue();
+            channel.queueBind(queue, registry.name, "#");
+            var read = new CopyOnWriteArrayList<Delivery>();
+            channel.basicConsume(queue, true, (tag, delivery) -> read.add(delivery), tag -> {});
+
+            move(publisher, 1, 3);
+
+            await().until(() -> read.size() == 3);
+            assertThat(read).allMatch(each -> each.getProperties().getHeaders().containsKey("tidings-link"));
+            assertThat(read)
+                    .map(each -> JsonMapper.shared().readTree(each.getBody()))
+                    .noneMatch(each -> each.toString().contains("link"))
+                    .map(each -> each.findValue("number").asInt())
+                    .containsExactly(1, 2, 3);
+        }
     }
 
     @ParameterizedTest

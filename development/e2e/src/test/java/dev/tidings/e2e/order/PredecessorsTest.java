@@ -31,7 +31,6 @@ import dev.tidings.testkit.rabbit.RabbitNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -175,15 +174,26 @@ class PredecessorsTest {
     }
 
     @Test
+    void an_instance_without_a_handler_waits_for_its_events_until_the_last_instance_with_it_has_stopped()
+            throws Exception {
+        var old = registry.subscriber(UnaryOperator.identity(), Moved.class, Billed.class);
+        registry.awaitReaders(publisher, 1);
+        old.stopConsuming();
+        registry.subscribers(1, Moved.class);
+
+        publish(publisher, new Billed("ada", 0), new Moved("ada", 1));
+        awaitStored("BEHIND", 1);
+        assertThat(registry.effects()).isEmpty();
+
+        old.close();
+        registry.awaitInOrder(1, 1);
+    }
+
+    @Test
     void an_old_instance_waits_for_an_event_whose_handler_a_new_version_has_added() {
         var old = registry.subscriber(UnaryOperator.identity(), Moved.class);
         registry.awaitReaders(publisher, 1);
-        registry.subscriber(UnaryOperator.identity(), Moved.class, Billed.class).close();
-        await().until(() -> {
-            var probe = "probe-" + UUID.randomUUID();
-            publish(publisher, new Billed(probe, 0));
-            return registry.count("{schema}.unhandled where blocks") > 0;
-        });
+        registry.subscriber(UnaryOperator.identity(), Moved.class, Billed.class).stopConsuming();
 
         publish(publisher, new Billed("ada", 1), new Moved("ada", 2));
 

@@ -171,7 +171,8 @@ final class ConsumerFactory {
                         subscription,
                         store.order(),
                         parts.broker().admin().routing(),
-                        store.memory().inbox())
+                        store.memory().inbox(),
+                        parts.environment())
                 : null;
         var order =
                 new QueueOrder(subscription.ordering(), subscription.isOrdered(), subscription.types(), predecessors);
@@ -189,7 +190,7 @@ final class ConsumerFactory {
         var kind = subscription.isOwn()
                 ? store.ownKinds().apply(subscription.queue(), usual)
                 : new QueueKind(usual, QueueKind.Rules.USUAL);
-        var sink = new StoreFailureSink(unhandled.messages(), returns, sinkAtBroker(subscription), order);
+        var sink = new StoreFailureSink(unhandled.messages(), returns, sinkAtBroker(subscription), order, followers);
         return new Setup(
                 inletOf(subscription),
                 kind,

@@ -94,10 +94,9 @@ final class Fetching {
     }
 
     private OrderedHandOver orderedHandOver() {
-        WayBack inOrder = broker.capabilities().contains(Broker.Capability.SHARED_MESSAGES)
-                ? new WayBack.Together()
-                : new WayBack.WithPartition();
-        return new OrderedHandOver(subscription, canPostpone(), () -> holder(inOrder), environment);
+        boolean isPartitioned = !broker.capabilities().contains(Broker.Capability.SHARED_MESSAGES);
+        WayBack inOrder = isPartitioned ? new WayBack.WithPartition() : new WayBack.Together();
+        return new OrderedHandOver(subscription, canPostpone(), isPartitioned, () -> holder(inOrder), environment);
     }
 
     private HeldDeliveries holder(WayBack way) {

@@ -129,7 +129,10 @@ final class OrderWatch {
                 begin();
                 if (work.starts() != knownStarts || isDue(refreshedAt, REFRESHES_EVERY)) refresh(work.starts());
                 boolean takesTurns = takeTurns(each -> each.wish(work.inTurns().contains(each.queue())));
-                if (isDue(judgedAt, JUDGES_EVERY)) judge(work);
+                if (isDue(judgedAt, JUDGES_EVERY)) {
+                    judge(work);
+                    forgetLeftOver();
+                }
                 if (!takesTurns) return UNTIL_WOKEN;
                 return queues.stream().anyMatch(each -> each.turn.standsBy()) ? EVERY : RENEWS_EVERY;
             } catch (SQLException e) {
@@ -176,6 +179,17 @@ final class OrderWatch {
         }
         knownStarts = starts;
         refreshedAt = environment.nanoTime();
+    }
+
+    /** A binding that comes back later needs a new start, because its events in between hold up nothing. */
+    private void forgetLeftOver() throws SQLException {
+        for (var each : queues) {
+            var predecessors = each.order.predecessors();
+            if (predecessors == null || !predecessors.hasOtherBindings()) continue;
+            predecessors.refresh();
+            if (!predecessors.hasOtherBindings())
+                store.order().begin(each.consumer.queue(), predecessors.bindings(), null);
+        }
     }
 
     private boolean takeTurns(Function<QueueTurn, @Nullable Wish> wishOf) throws SQLException {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OrderedHandOver implements HandOver {
     /**
-     * The prefetch of every queue that asks for an order. RabbitMQ puts returned messages behind earlier returned ones. A consumer
+     * The prefetch of every queue with one reader. RabbitMQ puts returned messages behind earlier returned ones. A consumer
      * with a smaller prefetch would take some of them, and return those behind the rest. Do not change the number:
      * instances of different releases share a queue.
      */
@@ -34,14 +34,19 @@ final class OrderedHandOver implements HandOver {
     private Broker.@Nullable Consumption consumption;
     private long recalledAt;
 
-    /** @param canPostpone if false, deliveries wait here for a circuit breaker */
+    /**
+     * @param canPostpone if false, deliveries wait here for a circuit breaker
+     * @param isPartitioned whether the broker gives each subject to one instance, and never reorders it
+     */
     OrderedHandOver(
             QueueSubscription subscription,
             boolean canPostpone,
+            boolean isPartitioned,
             Supplier<HeldDeliveries> holders,
             Environment environment) {
-        this.prefetch =
-                subscription.isOrdered() ? PREFETCH : Math.max(PREFETCH, SingleHandOver.prefetchOf(subscription));
+        this.prefetch = subscription.isOrdered() || !isPartitioned
+                ? PREFETCH
+                : Math.max(PREFETCH, SingleHandOver.prefetchOf(subscription));
         this.canPostpone = canPostpone;
         this.holders = holders;
         this.environment = environment;

@@ -36,6 +36,9 @@ public interface FollowerRecords {
     /** Makes the followers of these subjects due whose predecessors are done. Returns whether there were any. */
     boolean wake(String queue, Collection<String> subjects) throws SQLException;
 
+    /** Lets the later messages of its subject pass a claimed one. Returns whether one has become due. */
+    boolean unblock(Claimed claim) throws SQLException;
+
     /** Notes for how long an instance has held the oldest delivery of each queue. The note expires. */
     void hold(String instance, Map<String, Duration> held, Duration validity) throws SQLException;
 

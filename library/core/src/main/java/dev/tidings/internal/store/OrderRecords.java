@@ -18,15 +18,15 @@ public interface OrderRecords {
     /**
      * @param since the stamp at which the first instance with this binding started
      * @param oldest the stamp of the oldest event that the queue is known to be owed
-     * @param isRecent whether it is less than an hour old
+     * @param isUsed whether a running instance has the binding
      */
-    record Start(Binding binding, long since, long oldest, boolean isRecent) {}
+    record Start(Binding binding, long since, long oldest, boolean isUsed) {}
 
     /** @param hasOldBlockers whether a stored message may block a subject although no new link names it */
     record Starts(List<Start> all, boolean hasOldBlockers) {}
 
     /**
-     * Adds the bindings that are new, and forgets all others.
+     * Adds the bindings that are new, and forgets those that no running instance has.
      *
      * @param doubted for a new queue, the exchanges that may bring events without a link; null if it takes no turns
      */

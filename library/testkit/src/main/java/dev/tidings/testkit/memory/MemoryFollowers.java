@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.store.ChainPlace;
+import dev.tidings.internal.store.Claimed;
 import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.store.UnhandledMessage;
@@ -65,6 +66,16 @@ final class MemoryFollowers implements FollowerRecords {
             boolean hasFreed = false;
             for (var subject : subjects) hasFreed |= unhandled.next(queue, subject);
             return hasFreed;
+        });
+    }
+
+    @Override
+    public boolean unblock(Claimed claim) {
+        return database.guarded(() -> {
+            var row = unhandled.row(claim.id()).orElse(null);
+            if (row == null || row.token != claim.token() || !row.blocks()) return false;
+            row.message = row.message.blockingNothing();
+            return unhandled.next(row.queue(), requireNonNull(row.message.subject()));
         });
     }
 

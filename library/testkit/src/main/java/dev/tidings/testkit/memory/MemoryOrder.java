@@ -19,6 +19,7 @@ final class MemoryOrder implements OrderRecords {
     private final MemoryDatabase database;
     private final MemoryUnhandled unhandled;
     private final MemoryLinks links;
+    private final MemoryServices services;
     private final Map<String, Map<Binding, Start>> starts = new HashMap<>();
     private final Map<String, Row> turns = new HashMap<>();
 
@@ -35,7 +36,8 @@ final class MemoryOrder implements OrderRecords {
         }
     }
 
-    MemoryOrder(MemoryDatabase database, MemoryUnhandled unhandled, MemoryLinks links) {
+    MemoryOrder(MemoryDatabase database, MemoryUnhandled unhandled, MemoryLinks links, MemoryServices services) {
+        this.services = services;
         this.database = database;
         this.unhandled = unhandled;
         this.links = links;
@@ -46,21 +48,28 @@ final class MemoryOrder implements OrderRecords {
         database.change(() -> {
             long now = EventLink.stampOf(database.now());
             var own = starts.computeIfAbsent(queue, none -> new HashMap<>());
-            own.keySet().retainAll(bindings);
+            own.keySet().removeIf(each -> !bindings.contains(each) && !isUsed(queue, each));
             for (var each : bindings) own.putIfAbsent(each, new Start(each, now, now, true));
             if (doubted == null || turns.containsKey(queue)) return;
             turns.computeIfAbsent(queue, none -> new Row()).unproven.addAll(doubted);
         });
     }
 
+    private boolean isUsed(String queue, Binding binding) {
+        return services.declaredRoutes()
+                .filter(route -> route.isOn(queue))
+                .anyMatch(route -> binding.equals(
+                        new Binding(route.exchange(), route.exchange().isEmpty() ? queue : route.key())));
+    }
+
     @Override
     public Starts startsOf(String queue) {
         return database.guarded(() -> {
-            long recent = EventLink.stampOf(database.now().minus(Duration.ofHours(1)));
             long old = EventLink.stampOf(database.now().minus(Duration.ofDays(6)));
             return new Starts(
                     starts.getOrDefault(queue, Map.of()).values().stream()
-                            .map(each -> new Start(each.binding(), each.since(), each.oldest(), each.since() > recent))
+                            .map(each -> new Start(
+                                    each.binding(), each.since(), each.oldest(), isUsed(queue, each.binding())))
                             .toList(),
                     unhandled
                             .rows(UnhandledFilter.ALL.queue(queue))

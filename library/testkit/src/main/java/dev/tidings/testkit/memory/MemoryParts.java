@@ -86,7 +86,6 @@ final class MemoryParts implements StoreParts {
         this.outbox = new OutboxParts(records.writer(), schedule, lanes, records, new MemorySignal());
         this.inbox = new MemoryInbox(database, kept, handled);
         this.followers = new MemoryFollowers(database, kept);
-        this.order = new MemoryOrder(database, kept, records.links);
         this.answers = new MemoryAnswers(database);
         this.sagas = new MemorySagas(database, records);
         this.sagaWaits = new MemorySagaWaits(database, sagas);
@@ -98,6 +97,7 @@ final class MemoryParts implements StoreParts {
         this.personalKeys = new MemoryPersonalKeys(database, events);
         this.recurrences = new MemoryRecurrences(database);
         this.services = new MemoryServices(database, lanes);
+        this.order = new MemoryOrder(database, kept, records.links, services);
         this.changes = new MemoryChanges(database, services, kept, inbox, pauses);
         this.retention = new MemoryRetention(database, sagas, sagaWaits, answers, events);
     }

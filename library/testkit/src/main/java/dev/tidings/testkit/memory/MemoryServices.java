@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The queues and bindings that instances have declared, in memory. Guarded by the database. */
@@ -189,5 +190,10 @@ final class MemoryServices implements ServiceRecords {
                 .filter(each -> each.getKey().source().equals(source))
                 .allMatch(each ->
                         row.seenAt.plus(ONE_RENEWAL).isAfter(each.getValue().seenAt()));
+    }
+
+    /** Returns the routes of the running instances. */
+    Stream<Route> declaredRoutes() {
+        return running().stream().flatMap(each -> each.routes().stream());
     }
 }

@@ -1,5 +1,6 @@
 package dev.tidings.postgres.internal.inbox;
 
+import dev.tidings.internal.store.Claimed;
 import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
@@ -16,6 +17,7 @@ public record PostgresFollowers(Database database, Schema schema, PostgresUnhand
         implements FollowerRecords {
 
     private static final String WAKE = "select {schema}.unhandled_wake(?, ?)";
+    private static final String UNBLOCK = "select {schema}.unhandled_unblock(?, ?)";
     private static final String STOP_WAITING = "select {schema}.unhandled_stop_waiting(?, ?)";
 
     private static final String HOLD = """
@@ -38,6 +40,12 @@ public record PostgresFollowers(Database database, Schema schema, PostgresUnhand
     public boolean wake(String queue, Collection<String> subjects) throws SQLException {
         return Statements.rows(
                         database, schema.in(WAKE), row -> row.getBoolean(1), queue, subjects.toArray(String[]::new))
+                .getFirst();
+    }
+
+    @Override
+    public boolean unblock(Claimed claim) throws SQLException {
+        return Statements.rows(database, schema.in(UNBLOCK), row -> row.getBoolean(1), claim.id(), claim.token())
                 .getFirst();
     }
 

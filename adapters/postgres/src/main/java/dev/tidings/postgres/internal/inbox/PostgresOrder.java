@@ -19,7 +19,7 @@ public record PostgresOrder(Database database, Schema schema) implements OrderRe
     private static final String BEGIN = "select {schema}.queue_begin(?, ?, ?, ?::text[])";
 
     private static final String STARTS = """
-        select exchange, pattern, since, oldest, to_timestamp(since / 1000000) > now() - interval '1 hour'
+        select exchange, pattern, since, oldest, (exchange, pattern) in (select * from {schema}.queue_used_bindings(?))
           from {schema}.queue_start where queue = ?""";
 
     /** No link names a message without a stamp, or one that is older than the links. Of very many, it assumes so. */
@@ -48,7 +48,7 @@ public record PostgresOrder(Database database, Schema schema) implements OrderRe
     @Override
     public Starts startsOf(String queue) throws SQLException {
         return new Starts(
-                Statements.rows(database, schema.in(STARTS), PostgresOrder::start, queue),
+                Statements.rows(database, schema.in(STARTS), PostgresOrder::start, queue, queue),
                 Statements.rows(database, schema.in(HAS_OLD_BLOCKERS), row -> row.getBoolean(1), queue)
                         .getFirst());
     }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.ConfigurationException;
 import dev.tidings.EventType;
+import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.UnavailableException;
@@ -242,6 +243,30 @@ class LeastPrivilegesTest implements StoreContract {
         }
         assertThat(StoreInspection.of(requireNonNull(service), schema.name()).consumers())
                 .isSubsetOf("door");
+    }
+
+    @Test
+    @Tag("sample")
+    void a_joined_transaction_that_turns_triggers_off_links_its_event() throws SQLException {
+        execute("grant set on parameter session_replication_role to " + SERVICE);
+        try (var tidings = Tidings.builder()
+                        .source("urn:door")
+                        .broker(InMemoryBroker.create().connect())
+                        .format(CloudEventsJson.format())
+                        .store(schema.store())
+                        .types(Knocked.class)
+                        .build();
+                var connection = requireNonNull(service).getConnection();
+                var statement = connection.createStatement()) {
+            tidings.start();
+            connection.setAutoCommit(false);
+            statement.execute("set local session_replication_role = replica");
+            tidings.join(connection)
+                    .publish(new Knocked("Ada"), PublishOptions.none().subject("front"));
+            connection.commit();
+        }
+
+        assertThat(schema.text("select subject from {schema}.outbox_subject")).isEqualTo("front");
     }
 
     @EventType("door.knocked")

@@ -1,6 +1,7 @@
 package dev.tidings.internal.consumer.failure;
 
 import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.intake.Followers;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.intake.QueueOrder;
 import dev.tidings.internal.consumer.intake.ReturnReader;
@@ -17,13 +18,15 @@ import org.slf4j.LoggerFactory;
  *
  * @param beyond for messages that the database can never hold
  */
-public record StoreFailureSink(UnhandledMessages messages, ReturnReader reader, FailureSink beyond, QueueOrder order)
+public record StoreFailureSink(
+        UnhandledMessages messages, ReturnReader reader, FailureSink beyond, QueueOrder order, Followers followers)
         implements FailureSink {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
     @Override
     public void store(InboundMessage message, Failure failure) throws Exception {
+        followers.failed(message);
         var claim = message.claim();
         if (claim != null) {
             reader.failed(claim, failure);

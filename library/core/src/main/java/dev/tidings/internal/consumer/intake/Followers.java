@@ -113,6 +113,13 @@ public final class Followers {
         task.wake();
     }
 
+    /** Lets the later events of its subject pass a stored one, if no running instance has its handler any more. */
+    public void failed(InboundMessage message) throws SQLException {
+        var claim = message.claim();
+        if (order.isLeftOverNow(message) && claim != null && claim.message().blocks() && records.unblock(claim))
+            returns.wake();
+    }
+
     /** Ends the waits for predecessors that cannot come any more. */
     public void stopWaiting(Duration brokerBehind) throws SQLException {
         if (records.stopWaiting(queue, brokerBehind) > 0) returns.wake();

@@ -12,6 +12,7 @@ import dev.tidings.internal.store.OrderRecords.Binding;
 import dev.tidings.internal.store.OrderRecords.Start;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.text.KeyPattern;
+import dev.tidings.spi.Environment;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,6 +44,8 @@ public final class Predecessors {
     private final OrderRecords records;
     private final Routing routing;
     private final LinkedInbox inbox;
+    private final OtherBindings others;
+    private final Environment environment;
 
     /** The type of each own binding; empty for a pattern. */
     private final Map<Binding, String> types = new HashMap<>();
@@ -53,6 +56,7 @@ public final class Predecessors {
     private volatile @Nullable Known known;
     private volatile Map<String, Set<String>> families = Map.of();
     private volatile boolean isUsed;
+    private volatile long refreshedAt;
 
     /**
      * @param type empty if it is unknown
@@ -77,8 +81,15 @@ public final class Predecessors {
         }
     }
 
-    public Predecessors(QueueSubscription subscription, OrderRecords records, Routing routing, LinkedInbox inbox) {
+    public Predecessors(
+            QueueSubscription subscription,
+            OrderRecords records,
+            Routing routing,
+            LinkedInbox inbox,
+            Environment environment) {
         this.inbox = inbox;
+        this.others = new OtherBindings(environment);
+        this.environment = environment;
         this.queue = subscription.queue();
         this.records = records;
         this.routing = routing;
@@ -99,23 +110,36 @@ public final class Predecessors {
         return types.keySet();
     }
 
-    /**
-     * Reads the starts again. The start of this instance has deleted all other bindings. So one that it finds now belongs
-     * to a newer version, and counts while that version is being rolled out.
-     */
+    /** Reads the starts again. The binding of another version counts while that version runs. */
     public synchronized void refresh() throws SQLException {
+        long now = environment.nanoTime();
         var stored = records.startsOf(queue);
+        var foreign = others.counting(stored.all().stream()
+                .filter(each -> !types.containsKey(each.binding()))
+                .toList());
         var starts = new HashMap<Binding, Start>();
         var before = known;
         if (before != null)
             for (var each : before.starts()) if (types.containsKey(each.binding())) starts.put(each.binding(), each);
         for (var each : stored.all())
-            if (types.containsKey(each.binding()) || each.isRecent())
+            if (types.containsKey(each.binding()) || foreign.contains(each.binding()))
                 starts.merge(each.binding(), each, (old, read) -> old.oldest() < read.oldest() ? old : read);
         var linked = inbox.familiesOf(queue);
         inherit(linked, starts);
         known = new Known(List.copyOf(starts.values()), stored.hasOldBlockers());
         families = linked;
+        refreshedAt = now;
+    }
+
+    /** @param cameAt the time of a delivery; null for a stored message, which can wait for the next regular look */
+    void refreshUnlessFresh(@Nullable Long cameAt) throws SQLException {
+        if (cameAt != null && cameAt - refreshedAt >= 0) refresh();
+    }
+
+    /** Returns whether the queue also waits for events that only another version handles. */
+    public boolean hasOtherBindings() {
+        var now = known;
+        return now != null && now.starts().stream().anyMatch(each -> !types.containsKey(each.binding()));
     }
 
     /** A queue that continues the work of another is owed the same events. */
@@ -136,7 +160,7 @@ public final class Predecessors {
                                     binding,
                                     Math.min(own.since(), old.since()),
                                     Math.min(own.oldest(), old.oldest()),
-                                    own.isRecent()));
+                                    own.isUsed()));
             }
     }
 
@@ -166,7 +190,7 @@ public final class Predecessors {
         var before = requireNonNull(known);
         var starts = before.starts().stream()
                 .map(each -> each.binding().equals(binding)
-                        ? new Start(binding, each.since(), Math.min(stamp, each.oldest()), each.isRecent())
+                        ? new Start(binding, each.since(), Math.min(stamp, each.oldest()), each.isUsed())
                         : each)
                 .toList();
         known = new Known(starts, before.hasOldBlockers());

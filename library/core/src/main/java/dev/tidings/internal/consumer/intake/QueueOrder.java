@@ -109,7 +109,7 @@ public final class QueueOrder {
         var message = inbound.content().message();
         var link = linkOf(inbound);
         if (link != null) {
-            if (!isAsked && isLeftOver(inbound, link)) return null;
+            if (isLeftOver(inbound, link)) return null;
             return new ChainPlace(
                     message == null ? "" : message.source().toString(),
                     link.own().stamp());
@@ -124,8 +124,17 @@ public final class QueueOrder {
 
     /** Returns whether the event has come by a binding whose handler was deleted. */
     private boolean isLeftOver(InboundMessage inbound, EventLink link) {
-        return inbound.content().failure() instanceof UnknownTypeException
+        return isDefault()
+                && inbound.content().failure() instanceof UnknownTypeException
                 && !requireNonNull(predecessors).isBound(link.own());
+    }
+
+    /** Asks the store again, because a newer version may have just added the binding. */
+    boolean isLeftOverNow(InboundMessage inbound) throws SQLException {
+        var link = linkOf(inbound);
+        if (link == null || !isLeftOver(inbound, link)) return false;
+        requireNonNull(predecessors).refreshUnlessFresh(inbound.cameAt());
+        return isLeftOver(inbound, link);
     }
 
     /** Returns the message as the store keeps it. */
