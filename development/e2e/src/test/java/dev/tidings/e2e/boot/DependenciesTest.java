@@ -73,7 +73,6 @@ class DependenciesTest {
     }
 
     @TestFactory
-    @Tag("sample")
     Stream<DynamicTest> only_a_transport_brings_its_client_and_kafka_may_come_first() throws Exception {
         var kafkaFirst = SmallProject.of(OLDEST_BOOT, "kafka", FIRST_STARTER).with(JDBC);
         return check(

@@ -49,7 +49,6 @@ class TutorialTest {
     }
 
     @Test
-    @Tag("sample")
     void it_runs_without_a_database_and_its_jar_runs_ahead_of_time_on_a_given_one(@TempDir Path data) throws Exception {
         build(pom -> pom, "compile", "spring-boot:process-aot");
 

@@ -58,7 +58,7 @@ class InterleavingsTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("release-large")
     void longer_random_runs_end_well_too() {
         var random = RandomGeneratorFactory.of("L64X128MixRandom").create(20_261_129);
         var lengths = new ArrayList<Integer>();
