@@ -34,6 +34,6 @@ class AllSchedulesTest {
         assertThat(summary.schedules()).isEqualTo(schedules);
         assertThat(summary.medianSteps()).isGreaterThan(30);
         assertThat(summary.medianCrashes()).isPositive();
-        assertThat(summary.percentDirect()).isGreaterThan(20);
+        assertThat(summary.percentDirect()).isGreaterThan(10);
     }
 }

@@ -336,4 +336,43 @@ class ClaimsTest {
     private static Duration between(Begun one, Begun other) {
         return other.at().minus(one.at());
     }
+
+    private static final class Switch extends StillBreaker {
+
+        State state = State.CLOSED;
+
+        Switch() {
+            super(State.CLOSED);
+        }
+
+        @Override
+        public State state() {
+            return state;
+        }
+    }
+
+    /** After a fresh message, only one retry may run at a time. So the other two wait for a worker. */
+    @Test
+    void a_retry_that_returns_to_the_store_for_an_open_breaker_does_not_hold_up_itself() {
+        var breaker = new Switch();
+        stage.start(
+                "one",
+                instance -> Subscription.of(Stage.QUEUE)
+                        .ordered()
+                        .concurrency(4)
+                        .retry(Backoff.fixed(Duration.ofMillis(200)).attempts(9))
+                        .circuitBreaker(breaker)
+                        .on(BellPressed.class, instance.opens((message, tx) -> {
+                            if (stage.begun().size() <= 3) throw new IllegalStateException("the bell is broken");
+                            if (stage.begun().size() > 4) return;
+                            instance.waits(Duration.ofMillis(300));
+                            breaker.state = CircuitBreaker.State.OPEN;
+                            instance.waits(ofSeconds(5));
+                            breaker.state = CircuitBreaker.State.CLOSED;
+                        })));
+
+        stage.publish(new BellPressed("north", 1), new BellPressed("east", 1), new BellPressed("south", 1));
+
+        stage.until(() -> stage.opened().size() == 3);
+    }
 }

@@ -272,8 +272,6 @@ final class Fetching {
         var deliveries = handOver.held();
         Consumer<Delivery> holding = delivery -> receiver.accept(deliveries.add(delivery, environment.nanoTime()));
         broker.admin().turns().set(subscription.queue(), turn.awaitsOthers(reading));
-        log.debug(
-                "fetching begins, queue={} reading={} prefetch={}", subscription.queue(), reading, handOver.prefetch());
         turn.began(reading);
         handOver.began(parts.source().consume(handOver.prefetch(), isInOrder(reading), holding));
     }
