@@ -226,8 +226,14 @@ final class DeliverySchedule {
         supervise();
     }
 
-    /** Rolls out a version with other names for the queues. */
+    /** Rolls out a version with other names for the queues. It would be refused before the store has recorded the former ones. */
     private void rename() {
+        var recorded = storeB.primary().parts().changes().read("").routes().stream()
+                .map(each -> each.route().queue());
+        if (!recorded.toList().containsAll(plan.queues())) {
+            simulation.after(order.renamesAfter().plusSeconds(1), this::rename);
+            return;
+        }
         isRenamed = true;
         for (var service : services.subList(0, plan.consuming()))
             simulation.after(Duration.ofMillis(simulation.random().nextInt(3_000)), service::close);
@@ -316,7 +322,8 @@ final class DeliverySchedule {
 
     private void replay() throws SQLException {
         for (var dead : storeB.primary().parts().deadLetters().list(UnhandledFilter.ALL, 0, MOST_TRIES)) {
-            if (plan.failsOnlyForWantOfOthers() && letsHandlersEnd())
+            // Each restart brings a closed breaker, and its first failure uses an attempt.
+            if (plan.failsOnlyForWantOfOthers() && letsHandlersEnd() && !isRenamed)
                 ledger.violated(
                         dead.message().queue() + " gave up " + dead.message().id() + " because of an outage");
             if (letsHandlersEnd() && dead.failure().exception() == null)

@@ -47,6 +47,22 @@ class ChangedStartTest {
         bank.awaitEachOnce();
     }
 
+    /** Otherwise an heir would take the queue for moved, and pass its backlog. */
+    @Test
+    void a_queue_is_recorded_only_together_with_its_bindings() throws SQLException {
+        try (var locker = bank.pool.getConnection();
+                var lock = locker.createStatement()) {
+            locker.setAutoCommit(false);
+            lock.execute("lock " + bank.name + ".service_revision in exclusive mode");
+
+            bank.start(old);
+
+            assertThat(bank.count("service_queue")).isZero();
+            locker.rollback();
+        }
+        await().until(() -> bank.count("service_queue") == 1 && bank.count("service_binding") == 2);
+    }
+
     /** Declares the queue as the starter does for a literal in an annotation. */
     private static Subscription literal(Subscription subscription) {
         return QueueSubscription.from(subscription)

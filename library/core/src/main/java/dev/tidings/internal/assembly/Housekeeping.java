@@ -80,7 +80,7 @@ final class Housekeeping {
                 instance.source,
                 description,
                 instance.messaging.published(),
-                changes::isSettled,
+                changes,
                 instance.environment);
         this.trends = newTrends(name);
         housekeeper.add("changes", changes);

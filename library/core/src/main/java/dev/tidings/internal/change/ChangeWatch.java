@@ -11,6 +11,7 @@ import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.consumer.Inlet;
+import dev.tidings.internal.description.ServiceRecorder;
 import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.Route;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * Compares an instance with the store's record, at its start and then as a chore. It refuses the start, holds queues back
  * until their move has ended, and reports what is left over.
  */
-public final class ChangeWatch implements Chore {
+public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
     private static final Duration EVERY = Duration.ofSeconds(10);
@@ -333,7 +334,12 @@ public final class ChangeWatch implements Chore {
         return troubles.ofPublisher();
     }
 
-    /** Returns whether a queue's bindings may be recorded now. Any thread may call this. */
+    @Override
+    public boolean isCompared() {
+        return isCompared;
+    }
+
+    @Override
     public boolean isSettled(String queue) {
         return isCompared && !own.held().contains(queue);
     }

@@ -8,7 +8,6 @@ import dev.tidings.spi.Environment;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,25 +27,34 @@ public final class ServiceRecorder implements Chore {
     private final ServiceDescription description;
     private final PublishedTypes published;
     private final Environment environment;
-    private final Predicate<String> isSettled;
+    private final Comparison comparison;
     private int recordedTypes;
     private boolean isFailing;
     private long dueAt;
     private boolean hasWarned;
 
-    /** @param isSettled false for a queue whose bindings are left out, because a recorded binding counts as bound */
+    /** How far the instance has compared its queues with the record. Any thread may ask. */
+    public interface Comparison {
+
+        /** Until then, lasting queues are left out. A recorded queue without bindings counts as one whose work has moved. */
+        boolean isCompared();
+
+        /** Until then, the bindings of the queue are left out, because a recorded binding counts as bound. */
+        boolean isSettled(String queue);
+    }
+
     public ServiceRecorder(
             ServiceRecords records,
             URI source,
             ServiceDescription description,
             PublishedTypes published,
-            Predicate<String> isSettled,
+            Comparison comparison,
             Environment environment) {
         this.records = records;
         this.source = source;
         this.description = description;
         this.published = published;
-        this.isSettled = isSettled;
+        this.comparison = comparison;
         this.environment = environment;
     }
 
@@ -62,7 +70,8 @@ public final class ServiceRecorder implements Chore {
 
     private List<ServiceRecords.Queue> settledQueues() {
         return description.queues().stream()
-                .map(each -> !each.isLasting() || isSettled.test(each.name())
+                .filter(each -> !each.isLasting() || comparison.isCompared())
+                .map(each -> !each.isLasting() || comparison.isSettled(each.name())
                         ? each
                         : new ServiceRecords.Queue(each.name(), each.saga(), true, List.of()))
                 .toList();
