@@ -49,7 +49,9 @@ class KillerMessageTest {
             }
 
             assertThat(walkers.count(STEPS_TAKEN)).isEqualTo(STEPS);
-            assertThat(walkers.count("select count(*) from tidings.unhandled")).isEqualTo(1);
+            // Probes, and copies whose acks died with the process, may still pass through the table.
+            await().untilAsserted(() -> assertThat(walkers.count("select count(*) from tidings.unhandled"))
+                    .isEqualTo(1));
             assertThat(walkers.count("select count(*) from tidings.unhandled where state = 'DEAD'"
                             + " and reason = 'its-process-died' and subject = 'killer'"))
                     .isEqualTo(1);

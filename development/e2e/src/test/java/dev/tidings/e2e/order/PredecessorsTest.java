@@ -145,6 +145,23 @@ class PredecessorsTest {
     }
 
     @Test
+    void an_event_from_between_the_binding_and_the_first_start_does_not_wait_for_an_earlier_one() {
+        publish(publisher, new Moved("ada", 0));
+        await().until(() -> registry.count("{schema}_customers.outbox") == 0);
+        registry.subscriber(UnaryOperator.identity(), Moved.class).close();
+        registry.sql.execute("truncate %1$s.queue_start, %1$s.queue_turn".formatted(registry.name));
+        publish(publisher, new Moved("ada", 1));
+        await().until(() -> registry.count("{schema}_customers.outbox") == 0);
+        var stored = new CopyOnWriteArrayList<Integer>();
+        registry.beforeEffect = (step, tx) -> stored.add(registry.count("{schema}.unhandled"));
+
+        registry.subscribers(1, Moved.class);
+
+        registry.awaitInOrder(1, 1);
+        assertThat(stored).containsExactly(0);
+    }
+
+    @Test
     void a_renamed_queue_waits_for_an_event_that_its_former_name_was_owed() {
         registry.subscriber(UnaryOperator.identity(), Moved.class).close();
         publish(publisher, new Moved("ada", 1));
@@ -187,6 +204,7 @@ class PredecessorsTest {
 
         old.close();
         registry.awaitInOrder(1, 1);
+        await().until(() -> registry.count("{schema}.queue_start") == 1);
     }
 
     @Test

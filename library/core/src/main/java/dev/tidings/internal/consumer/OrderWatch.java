@@ -185,10 +185,11 @@ final class OrderWatch {
     private void forgetLeftOver() throws SQLException {
         for (var each : queues) {
             var predecessors = each.order.predecessors();
-            if (predecessors == null || !predecessors.hasOtherBindings()) continue;
+            if (predecessors == null) continue;
+            if (predecessors.hasOtherBindings()) predecessors.refresh();
+            if (!predecessors.hasLeftOver()) continue;
+            store.order().begin(each.consumer.queue(), predecessors.bindings(), null);
             predecessors.refresh();
-            if (!predecessors.hasOtherBindings())
-                store.order().begin(each.consumer.queue(), predecessors.bindings(), null);
         }
     }
 

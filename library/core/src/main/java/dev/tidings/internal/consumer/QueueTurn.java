@@ -54,6 +54,8 @@ final class QueueTurn {
     private volatile Runnable changed = () -> {};
     private volatile Runnable hasNews = () -> {};
     private volatile boolean isPlain;
+    /** A trial has begun this consumption, and the store has not yet let the other instances read. */
+    private volatile boolean isFirstReader;
 
     // Guarded by this.
     private final Set<String> unproven = new TreeSet<>();
@@ -113,8 +115,12 @@ final class QueueTurn {
         if (!isKnown) return Reading.NONE;
         boolean needsTurns = order.isAsked() || isNeeded || neededFor.isPositive();
         if (!needsTurns && unproven.isEmpty()) return Reading.SHARED;
-        if (heldSince == null || environment.nanoTime() - heldSince > LEASE.toNanos() / 10 * 9) return Reading.NONE;
+        if (!hasLease()) return Reading.NONE;
         return needsTurns ? Reading.IN_TURN : Reading.ON_TRIAL;
+    }
+
+    private boolean hasLease() {
+        return heldSince != null && environment.nanoTime() - heldSince <= LEASE.toNanos() / 10 * 9;
     }
 
     /**
@@ -128,6 +134,7 @@ final class QueueTurn {
     /** Reports a new consumption. */
     synchronized void began(Reading reading) {
         readsAlone = reading == Reading.ON_TRIAL || reading == Reading.IN_TURN;
+        isFirstReader = reading == Reading.ON_TRIAL;
         update();
     }
 
@@ -140,6 +147,7 @@ final class QueueTurn {
     private void update() {
         var now = reading();
         readsAlone &= now == Reading.ON_TRIAL || now == Reading.IN_TURN;
+        isFirstReader &= hasLease();
         isPlain = now == Reading.SHARED;
     }
 
@@ -161,12 +169,25 @@ final class QueueTurn {
      * @param isBusy whether all workers have work. The other instances must help then, also if an exchange is unproven
      */
     void arrived(InboundMessage delivery, boolean isBusy) {
+        boolean isBacklog = isFirstReader && noteBacklog(delivery);
         if (isPlain || !order.isDefault()) return;
         if (order.needsTurn(delivery)) {
             if (isPartitioned || need(delivery)) delivery.cameInTurn();
         } else if (!isPartitioned && (isBusy || order.provesExchange(delivery))) {
-            prove(delivery.incoming().exchange(), isBusy);
+            // The next renewal brings the proof, so that more of a backlog comes to one reader.
+            if (prove(delivery.incoming().exchange(), isBusy) && !isBacklog) hasNews.run();
         }
+    }
+
+    /**
+     * An event from before the start of its binding may follow one that the queue has never got. Only the first reader can
+     * tell that at once. Returns whether this is such an event.
+     */
+    private synchronized boolean noteBacklog(InboundMessage delivery) {
+        update();
+        if (!isFirstReader || delivery.redelivered() || !order.isOlderThanBinding(delivery)) return false;
+        delivery.cameAfterAllEarlier();
+        return true;
     }
 
     /** Returns false if the delivery must return to its queue, because it has needed a turn. */
@@ -189,16 +210,14 @@ final class QueueTurn {
         return had;
     }
 
-    private void prove(String exchange, boolean isBusy) {
-        synchronized (this) {
-            var shown = isBusy && reading() == Reading.ON_TRIAL ? Set.copyOf(unproven) : Set.of(exchange);
-            if (!unproven.removeAll(shown)) return;
-            proven.addAll(shown);
-            unlinked.removeAll(shown);
-            update();
-            if (!isPlain) return;
-        }
-        hasNews.run();
+    /** Returns whether this proof ends the trial. */
+    private synchronized boolean prove(String exchange, boolean isBusy) {
+        var shown = isBusy && reading() == Reading.ON_TRIAL ? Set.copyOf(unproven) : Set.of(exchange);
+        if (!unproven.removeAll(shown)) return false;
+        proven.addAll(shown);
+        unlinked.removeAll(shown);
+        update();
+        return isPlain;
     }
 
     /** Returns whether this instance may handle the event. */
@@ -228,6 +247,7 @@ final class QueueTurn {
     synchronized @Nullable Wish wish(boolean isInTurns) {
         if (!isOfStore() || (reading() == Reading.SHARED && !isInTurns && proven.isEmpty() && !mayHold)) return null;
         mayHold |= wants;
+        isFirstReader &= proven.isEmpty();
         return new Wish(queue, wants, order.isAsked(), Set.copyOf(proven), Set.copyOf(unlinked), neededFor);
     }
 
@@ -274,6 +294,7 @@ final class QueueTurn {
             hasLapsed = turn.hasLapsed();
             mayHold = turn.isHeld();
             heldSince = turn.isHeld() && wants ? Long.valueOf(askedAt) : null;
+            isFirstReader &= !turn.unproven().isEmpty();
             update();
             after = reading();
         }

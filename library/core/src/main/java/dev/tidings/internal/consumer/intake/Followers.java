@@ -90,7 +90,7 @@ public final class Followers {
 
     private FollowerRecords.Follower followerOf(InboundMessage event, DeduplicationResult result) {
         var predecessor = result == DeduplicationResult.EARLY
-                ? requireNonNull(order.predecessors()).of(requireNonNull(order.linkOf(event)))
+                ? requireNonNull(order.predecessors()).of(event, requireNonNull(order.linkOf(event)))
                 : null;
         return predecessor == null
                 ? new FollowerRecords.Follower(order.stored(event), null, Duration.ZERO)

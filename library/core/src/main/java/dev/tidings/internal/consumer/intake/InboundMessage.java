@@ -36,6 +36,7 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
     private volatile @Nullable EventLink link;
     private volatile boolean hasReadLink;
     private volatile boolean isInTurn;
+    private volatile boolean isAfterAllEarlier;
     private boolean isFollower;
 
     private InboundMessage(MessageReader reader) {
@@ -125,6 +126,15 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
 
     public final boolean isInTurn() {
         return isInTurn;
+    }
+
+    /** Notes that each earlier message of the queue is settled, or has come to this instance. */
+    public final void cameAfterAllEarlier() {
+        isAfterAllEarlier = true;
+    }
+
+    final boolean isAfterAllEarlier() {
+        return isAfterAllEarlier;
     }
 
     final void storedAsFollower() {

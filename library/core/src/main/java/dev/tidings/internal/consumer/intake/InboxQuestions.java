@@ -33,18 +33,18 @@ final class InboxQuestions {
         if (link == null) return new Inbox.Sought(key, message.subject());
         return fromStore(() -> {
             requireNonNull(order.predecessors()).received(link.own());
-            return about(key, link);
+            return about(inbound, key, link);
         });
     }
 
     /** Returns the question for a delivery that nobody has decoded. It lacks a subject that only the body has. */
     Inbox.Sought beforeDecoding(InboundMessage inbound, InboxKey key) {
         var link = order.linkOf(inbound);
-        return link == null ? Inbox.Sought.of(key) : about(key, link);
+        return link == null ? Inbox.Sought.of(key) : about(inbound, key, link);
     }
 
-    private Inbox.Sought about(InboxKey key, EventLink link) {
-        var predecessor = requireNonNull(order.predecessors()).of(link);
+    private Inbox.Sought about(InboundMessage inbound, InboxKey key, EventLink link) {
+        var predecessor = requireNonNull(order.predecessors()).of(inbound, link);
         return new Inbox.Sought(
                 key,
                 link.subject(),
@@ -64,7 +64,7 @@ final class InboxQuestions {
         var link = order.linkOf(inbound);
         if (link == null || order.isAsked() || sought.predecessor() != null) return false;
         var predecessors = requireNonNull(order.predecessors());
-        return predecessors.of(link) != null || predecessors.isFirstOfAll(link);
+        return predecessors.of(inbound, link) != null || predecessors.isFirstOfAll(link);
     }
 
     void committed(Message<?> message) {
@@ -75,7 +75,7 @@ final class InboxQuestions {
     EventLink.@Nullable Entry missingBefore(InboundMessage inbound, Message<?> message) throws InterruptedException {
         var link = order.linkOf(inbound);
         var predecessor =
-                link == null ? null : requireNonNull(order.predecessors()).of(link);
+                link == null ? null : requireNonNull(order.predecessors()).of(inbound, link);
         if (predecessor == null || !predecessor.isOwed()) return null;
         var sought = Inbox.Sought.of(predecessor.keyIn(memory.inbox(), queue, message.source()));
         return fromStore(() -> memory.looks().look(sought)) == DeduplicationResult.UNSEEN ? predecessor.entry() : null;

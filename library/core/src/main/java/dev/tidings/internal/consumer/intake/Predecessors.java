@@ -56,6 +56,7 @@ public final class Predecessors {
     private volatile @Nullable Known known;
     private volatile Map<String, Set<String>> families = Map.of();
     private volatile boolean isUsed;
+    private volatile boolean hasLeftOver;
     private volatile long refreshedAt;
 
     /**
@@ -128,6 +129,7 @@ public final class Predecessors {
         inherit(linked, starts);
         known = new Known(List.copyOf(starts.values()), stored.hasOldBlockers());
         families = linked;
+        hasLeftOver = stored.all().stream().anyMatch(each -> !starts.containsKey(each.binding()));
         refreshedAt = now;
     }
 
@@ -140,6 +142,11 @@ public final class Predecessors {
     public boolean hasOtherBindings() {
         var now = known;
         return now != null && now.starts().stream().anyMatch(each -> !types.containsKey(each.binding()));
+    }
+
+    /** Returns whether the store has the start of a binding that no longer counts. */
+    public boolean hasLeftOver() {
+        return hasLeftOver;
     }
 
     /** A queue that continues the work of another is owed the same events. */
@@ -176,6 +183,12 @@ public final class Predecessors {
         return startOf(event) != null;
     }
 
+    /** Returns whether the event was published before the start of its binding was recorded. */
+    boolean isOlderThanBinding(EventLink.Entry event) {
+        var start = startOf(event);
+        return start != null && event.stamp() < start.since();
+    }
+
     /** Moves the start of a binding back, if it has brought an older event. Call it before that event is handled. */
     void received(EventLink.Entry event) throws SQLException {
         if (!isUsed) isUsed = true;
@@ -198,7 +211,7 @@ public final class Predecessors {
 
     /** Returns the newest earlier event that the queue may get, or null. */
     @Nullable
-    Predecessor of(EventLink link) {
+    Predecessor of(InboundMessage inbound, EventLink link) {
         var own = link.own();
         for (var entry : link.earlier()) {
             if (entry.id().equals(own.id()) || routing.mayDrop(entry.exchange())) continue;
@@ -208,7 +221,8 @@ public final class Predecessors {
                 continue;
             }
             // An event that is itself older than the binding shows a backlog, which may hold its predecessor too.
-            if (entry.stamp() < start.oldest() && own.stamp() >= start.since()) continue;
+            if (entry.stamp() < start.oldest() && (own.stamp() >= start.since() || inbound.isAfterAllEarlier()))
+                continue;
             var type = types.get(start.binding());
             return new Predecessor(
                     entry,

@@ -65,6 +65,12 @@ public final class QueueOrder {
         if (link != null) requireNonNull(predecessors).received(link.own());
     }
 
+    /** Returns whether this is a linked event from before the start of its binding. */
+    public boolean isOlderThanBinding(InboundMessage inbound) {
+        var link = linkOf(inbound);
+        return link != null && requireNonNull(predecessors).isOlderThanBinding(link.own());
+    }
+
     /** Returns whether only the order of the broker can order this event. It decodes a message without a link. */
     public boolean needsTurn(InboundMessage inbound) {
         var incoming = inbound.incoming();
