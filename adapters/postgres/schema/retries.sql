@@ -30,6 +30,8 @@ create table queue_turn (
     needed_until timestamptz not null default '-infinity'::timestamptz,
     -- When a lease was last found ended without a release.
     lapsed_at    timestamptz not null default '-infinity'::timestamptz,
+    -- When such an event last came while several instances read.
+    shared_until timestamptz not null default '-infinity'::timestamptz,
     -- For each transport on which the queue is read, the instance that has the turn, and until when.
     holders      jsonb not null default '{}'::jsonb,
     PRIMARY KEY (queue)
@@ -171,9 +173,22 @@ begin
     insert into queue_turn (queue, unproven) select of_queue, doubted where doubted is not null on conflict do nothing;
 end $$;
 
+-- Returns whether that record shows that only one running instance has a queue.
+create function queue_has_one_instance(of_queue text)
+    returns boolean
+    language plpgsql stable
+    set search_path = tidings set enable_seqscan = off set jit = off
+as $$
+begin
+    return (select count(*) = 1 from service_running() r where of_queue = any(r.queues));
+exception when insufficient_privilege then
+    return false;
+end $$;
+
 -- Adds what an instance has seen on its queues, and takes, renews or releases their turns. Returns their states.
 create function queue_take_turns(me text, transport text, wishes jsonb, lease_ms bigint)
-    returns TABLE(queue text, unproven text[], is_needed boolean, is_held boolean, has_lapsed boolean)
+    returns TABLE(queue text, unproven text[], is_needed boolean, is_held boolean, has_lapsed boolean,
+        was_shared boolean)
     language plpgsql
     set search_path = tidings set jit = off
 as $$
@@ -197,6 +212,9 @@ begin
         turn.unproven := array(select unnest(old.unproven) except select unnest(wish.proven) union select unnest(wish.unlinked) order by 1);
         if wish.needed_ms > 0 then
             turn.needed_until := greatest(old.needed_until, by_now + wish.needed_ms * interval '1 ms');
+            if old.needed_until <= by_now and old.unproven = '{}' and not queue_has_one_instance(wish.queue) then
+                turn.shared_until := by_now;
+            end if;
         end if;
         if holder ->> 'instance' <> me and (holder ->> 'until')::timestamptz < by_now then
             turn.lapsed_at := by_now;
@@ -211,10 +229,11 @@ begin
             turn.holders := old.holders - transport;
         end if;
         update queue_turn t
-           set unproven = turn.unproven, needed_until = turn.needed_until, lapsed_at = turn.lapsed_at, holders = turn.holders
+           set unproven = turn.unproven, needed_until = turn.needed_until, lapsed_at = turn.lapsed_at,
+               shared_until = turn.shared_until, holders = turn.holders
          where t.queue = wish.queue and turn is distinct from old;
         return query select turn.queue, turn.unproven, turn.needed_until > by_now, turn.holders -> transport ->> 'instance' is not distinct from me,
-                            turn.lapsed_at > by_now - interval '5 minutes';
+                            turn.lapsed_at > by_now - interval '5 minutes', turn.shared_until > by_now - interval '1 minute';
     end loop;
 end $$;
 

@@ -47,6 +47,8 @@ final class QueueMeters {
             "saga-state",
             "kept-answer",
             "too-old-to-deduplicate",
+            "predecessor-missing",
+            "order-unknown",
             "its-process-died",
             "sink-refused",
             "undecodable",

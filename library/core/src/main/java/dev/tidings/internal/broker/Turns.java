@@ -12,6 +12,19 @@ public final class Turns {
     private final Set<String> taken = ConcurrentHashMap.newKeySet();
     private final Set<String> needed = ConcurrentHashMap.newKeySet();
 
+    private volatile boolean keepsPlaces;
+
+    /** The adapter reports that a returned message gets its former place in the queue. */
+    public Turns keepingPlaces() {
+        keepsPlaces = true;
+        return this;
+    }
+
+    /** If not, the messages that several readers give back come in the order of their return. */
+    public boolean keepsPlaces() {
+        return keepsPlaces;
+    }
+
     public void set(String queue, boolean isTaken) {
         if (isTaken) taken.add(queue);
         else taken.remove(queue);

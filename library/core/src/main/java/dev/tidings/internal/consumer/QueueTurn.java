@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer;
 
 import dev.tidings.Ordering;
 import dev.tidings.internal.consumer.intake.InboundMessage;
+import dev.tidings.internal.consumer.intake.MixedReturns;
 import dev.tidings.internal.consumer.intake.PeerSubjects;
 import dev.tidings.internal.consumer.intake.QueueOrder;
 import dev.tidings.internal.store.OrderRecords.Turn;
@@ -72,6 +73,8 @@ final class QueueTurn {
     private boolean hasLapsed;
     private boolean readsAlone;
     private boolean hasMisfit;
+    private boolean wasShared;
+    private @Nullable MixedReturns mixed;
 
     QueueTurn(String queue, QueueOrder order, Broker broker, Environment environment) {
         this.queue = queue;
@@ -171,12 +174,21 @@ final class QueueTurn {
     void arrived(InboundMessage delivery, boolean isBusy) {
         boolean isBacklog = isFirstReader && noteBacklog(delivery);
         if (isPlain || !order.isDefault()) return;
+        var returns = returnsWith(delivery);
         if (order.needsTurn(delivery)) {
+            if (returns != null) delivery.cameMixed(returns);
             if (isPartitioned || need(delivery)) delivery.cameInTurn();
         } else if (!isPartitioned && (isBusy || order.provesExchange(delivery))) {
             // The next renewal brings the proof, so that more of a backlog comes to one reader.
             if (prove(delivery.incoming().exchange(), isBusy) && !isBacklog) hasNews.run();
         }
+    }
+
+    /** Returned messages come first. So the first other one that the only reader gets is behind all mixed ones. */
+    private synchronized @Nullable MixedReturns returnsWith(InboundMessage delivery) {
+        if (mixed == null || !delivery.open() || !readsAlone()) return null; // a closed one is of a former consumption
+        if (!delivery.redelivered()) mixed = null;
+        return mixed;
     }
 
     /**
@@ -292,6 +304,7 @@ final class QueueTurn {
             isKnown = true;
             isNeeded = turn.isNeeded();
             hasLapsed = turn.hasLapsed();
+            noteSharing(turn);
             mayHold = turn.isHeld();
             heldSince = turn.isHeld() && wants ? Long.valueOf(askedAt) : null;
             isFirstReader &= !turn.unproven().isEmpty();
@@ -299,5 +312,13 @@ final class QueueTurn {
             after = reading();
         }
         if (after != before) changed.run();
+    }
+
+    /** The holder may wait long for the former readers. A later one gets what a single reader has given back. */
+    private void noteSharing(Turn turn) {
+        if (turn.wasShared() && !wasShared && !broker.admin().turns().keepsPlaces())
+            mixed = new MixedReturns(environment);
+        else if (!turn.wasShared() && !turn.isHeld()) mixed = null;
+        wasShared = turn.wasShared();
     }
 }

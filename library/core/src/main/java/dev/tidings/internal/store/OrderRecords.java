@@ -57,8 +57,15 @@ public interface OrderRecords {
      * @param isNeeded whether events without a link have come lately
      * @param isHeld whether the caller has the turn
      * @param hasLapsed whether a lease has ended lately without a release. Its holder may still have deliveries
+     * @param wasShared whether such an event has lately come while several instances read
      */
-    record Turn(String queue, Set<String> unproven, boolean isNeeded, boolean isHeld, boolean hasLapsed) {}
+    record Turn(
+            String queue,
+            Set<String> unproven,
+            boolean isNeeded,
+            boolean isHeld,
+            boolean hasLapsed,
+            boolean wasShared) {}
 
     /**
      * Takes or renews each turn that is wanted, needed and free, and releases the caller's other ones.

@@ -29,6 +29,7 @@ final class MemoryOrder implements OrderRecords {
         final Set<String> unproven = new TreeSet<>();
         Instant neededUntil = Instant.MIN;
         Instant lapsedAt = Instant.MIN;
+        Instant sharedUntil = Instant.MIN;
         final Map<String, Holder> holders = new HashMap<>(); // by transport
 
         boolean hasOneReader(Instant now) {
@@ -94,6 +95,7 @@ final class MemoryOrder implements OrderRecords {
     private Turn take(String instance, String transport, Wish wish, Duration lease) {
         var now = database.now();
         var row = turns.computeIfAbsent(wish.queue(), none -> new Row());
+        if (wish.neededFor().isPositive() && !row.hasOneReader(now) && !isAlone(wish.queue())) row.sharedUntil = now;
         row.unproven.removeAll(wish.proven());
         row.unproven.addAll(wish.unlinked());
         if (wish.neededFor().isPositive() && now.plus(wish.neededFor()).isAfter(row.neededUntil))
@@ -111,7 +113,15 @@ final class MemoryOrder implements OrderRecords {
                 Set.copyOf(row.unproven),
                 row.neededUntil.isAfter(now),
                 holds,
-                row.lapsedAt.isAfter(now.minus(Duration.ofMinutes(5))));
+                row.lapsedAt.isAfter(now.minus(Duration.ofMinutes(5))),
+                row.sharedUntil.isAfter(now.minus(Duration.ofMinutes(1))));
+    }
+
+    private boolean isAlone(String queue) {
+        return services.instances().stream()
+                        .filter(each -> each.queues().contains(queue))
+                        .count()
+                == 1;
     }
 
     @Override

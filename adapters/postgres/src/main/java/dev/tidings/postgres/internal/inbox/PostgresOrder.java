@@ -92,7 +92,8 @@ public record PostgresOrder(Database database, Schema schema) implements OrderRe
                 Set.of((String[]) row.getArray(2).getArray()),
                 row.getBoolean(3),
                 row.getBoolean(4),
-                row.getBoolean(5));
+                row.getBoolean(5),
+                row.getBoolean(6));
     }
 
     @Override

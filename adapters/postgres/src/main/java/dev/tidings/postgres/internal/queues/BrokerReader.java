@@ -41,7 +41,7 @@ final class BrokerReader implements BackgroundTask.Pass {
     private final BrokerTopology topology;
     private final List<BrokerConsumption> consumptions = new CopyOnWriteArrayList<>();
     private final ReaderTags tags = new ReaderTags();
-    private final Turns turns = new Turns();
+    private final Turns turns = new Turns().keepingPlaces();
     private final BackgroundTask task;
     private volatile boolean hasOrphans;
     private @Nullable Long lingersUntil; // for the task's thread

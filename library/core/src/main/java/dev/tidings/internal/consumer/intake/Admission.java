@@ -52,6 +52,17 @@ public sealed interface Admission {
         }
     }
 
+    /** No handler runs: the event may be older than another of its subject, which goes first. */
+    record OrderUnknown(String otherId) implements Admission {
+
+        public Failure asFailure(int attempts) {
+            var detail = "it may be older than " + LogText.of(otherId)
+                    + ", because several instances got them without links. Replay it to handle it after that event,"
+                    + " or discard it";
+            return new Failure(attempts, "order-unknown", detail, null, null, null);
+        }
+    }
+
     /** No handler runs: the inbox no longer knows whether a message of this time took effect. */
     record TooOld(Instant time) implements Admission {
 

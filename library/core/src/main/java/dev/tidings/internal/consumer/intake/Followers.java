@@ -122,7 +122,7 @@ public final class Followers {
 
     /** Ends the waits for predecessors that cannot come any more. */
     public void stopWaiting(Duration brokerBehind) throws SQLException {
-        if (records.stopWaiting(queue, brokerBehind) > 0) returns.wake();
+        while (!stopping.begun() && records.stopWaiting(queue, brokerBehind) > 0) returns.wake();
     }
 
     /** Looks a last time, in the background. */

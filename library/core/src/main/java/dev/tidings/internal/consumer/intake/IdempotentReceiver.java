@@ -100,10 +100,16 @@ public final class IdempotentReceiver implements Deduplication {
             case WAITING ->
                 copies.freeIdFor(inbound) ? admit(inbound, message) : copies.takeOverOrSkip(inbound, message);
             case FORGOTTEN -> new Admission.TooOld(message.time());
-            case BLOCKED, EARLY ->
-                waitsBehind(inbound, message, known) ? Admission.SKIP : copies.begin(inbound, message);
-            case UNSEEN -> copies.begin(inbound, message);
+            case BLOCKED, EARLY, UNSEEN -> admitNew(inbound, message, known);
         };
+    }
+
+    private Admission admitNew(InboundMessage inbound, Message<?> message, DeduplicationResult known)
+            throws InterruptedException {
+        var sorted = copies.sortIn(inbound, message);
+        if (sorted != null) return sorted;
+        boolean waits = known != DeduplicationResult.UNSEEN && waitsBehind(inbound, message, known);
+        return waits ? Admission.SKIP : copies.begin(inbound, message);
     }
 
     private Admission admitStored(InboundMessage inbound, Claimed claim, Message<?> message) throws Exception {

@@ -36,6 +36,7 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
     private volatile @Nullable EventLink link;
     private volatile boolean hasReadLink;
     private volatile boolean isInTurn;
+    private volatile @Nullable MixedReturns mixedWith;
     private volatile boolean isAfterAllEarlier;
     private boolean isFollower;
 
@@ -126,6 +127,15 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
 
     public final boolean isInTurn() {
         return isInTurn;
+    }
+
+    /** Notes that this event has no link, and that the broker may have changed its place. */
+    public final void cameMixed(MixedReturns with) {
+        mixedWith = with;
+    }
+
+    final @Nullable MixedReturns mixedWith() {
+        return mixedWith;
     }
 
     /** Notes that each earlier message of the queue is settled, or has come to this instance. */

@@ -41,7 +41,7 @@ public record Postponement(StoredCopies copies, Deduplication deduplication) {
             case SEEN -> null;
             case FORGOTTEN -> new Admission.TooOld(message.time()).asFailure(attempts + 1); // nothing checks it later
             case WAITING, BLOCKED, EARLY, UNSEEN -> {
-                var note = new Failure(attempts, REASON, DETAIL, null, null, Duration.ZERO);
+                var note = note(attempts, DETAIL, Duration.ZERO);
                 yield copies.postpone(inbound, known, note) ? null : move(inbound, attempts);
             }
         };
@@ -70,6 +70,10 @@ public record Postponement(StoredCopies copies, Deduplication deduplication) {
             log.debug("message not postponed, {}: {}", inbound, LogText.of(e));
             return false;
         }
+    }
+
+    static Failure note(int attempts, String detail, Duration delay) {
+        return new Failure(attempts, REASON, detail, null, null, delay);
     }
 
     /** Returns the note for a tick that waits in the store for its turn. */

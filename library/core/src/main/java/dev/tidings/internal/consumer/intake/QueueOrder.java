@@ -81,7 +81,9 @@ public final class QueueOrder {
         if (message == null) return true;
         var type = types.named(message.type());
         if (type != null) return type.isOrdered();
-        return content.failure() == null && !incoming.exchange().endsWith(".commands"); // a pattern's handler has it
+        // The handler of a pattern has it, or that of another version.
+        return !incoming.exchange().endsWith(".commands")
+                && (content.failure() == null || (isUnknown(inbound) && isBound(inbound)));
     }
 
     /** Returns whether a message that needs no turn says the same of the other events of its exchange. */
@@ -115,32 +117,41 @@ public final class QueueOrder {
         var message = inbound.content().message();
         var link = linkOf(inbound);
         if (link != null) {
-            if (isLeftOver(inbound, link)) return null;
+            if (isLeftOver(inbound)) return null;
             return new ChainPlace(
                     message == null ? "" : message.source().toString(),
                     link.own().stamp());
         }
         if (isAsked) return inbound.subject() == null ? null : ChainPlace.LAST;
         if (!needsTurn(inbound)) return null;
+        if (message == null) return ChainPlace.LAST;
         // The source of a bare message follows from its type, and says nothing about its publisher.
-        return message == null || inbound.isBare()
-                ? ChainPlace.LAST
-                : new ChainPlace(message.source().toString(), 0);
+        return new ChainPlace(
+                inbound.isBare() ? "" : message.source().toString(),
+                inbound.mixedWith() == null ? 0 : Math.max(0, EventLink.stampOf(message.time())));
     }
 
     /** Returns whether the event has come by a binding whose handler was deleted. */
-    private boolean isLeftOver(InboundMessage inbound, EventLink link) {
-        return isDefault()
-                && inbound.content().failure() instanceof UnknownTypeException
-                && !requireNonNull(predecessors).isBound(link.own());
+    private boolean isLeftOver(InboundMessage inbound) {
+        return isDefault() && predecessors != null && isUnknown(inbound) && !isBound(inbound);
+    }
+
+    private static boolean isUnknown(InboundMessage inbound) {
+        return inbound.content().failure() instanceof UnknownTypeException;
+    }
+
+    private boolean isBound(InboundMessage inbound) {
+        var link = linkOf(inbound);
+        var incoming = inbound.incoming();
+        var route = link != null ? link.own() : new EventLink.Entry(0, "", incoming.exchange(), incoming.routingKey());
+        return predecessors != null && predecessors.isBound(route);
     }
 
     /** Asks the store again, because a newer version may have just added the binding. */
     boolean isLeftOverNow(InboundMessage inbound) throws SQLException {
-        var link = linkOf(inbound);
-        if (link == null || !isLeftOver(inbound, link)) return false;
+        if (!isLeftOver(inbound)) return false;
         requireNonNull(predecessors).refreshUnlessFresh(inbound.cameAt());
-        return isLeftOver(inbound, link);
+        return isLeftOver(inbound);
     }
 
     /** Returns the message as the store keeps it. */

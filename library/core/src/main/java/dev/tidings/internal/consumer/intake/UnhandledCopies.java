@@ -1,5 +1,7 @@
 package dev.tidings.internal.consumer.intake;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.Message;
 import dev.tidings.Ordering;
 import dev.tidings.StoreException;
@@ -69,6 +71,19 @@ public record UnhandledCopies(
             return true;
         }
         return fromStore(() -> unhandled.messages().waitBehind(order.stored(inbound)));
+    }
+
+    /** Stores an event at the place of its time. Returns null if it needs no place. */
+    @Nullable
+    Admission sortIn(InboundMessage inbound, Message<?> message) throws InterruptedException {
+        var mixed = inbound.mixedWith();
+        var place = mixed == null ? null : order.placeOf(inbound);
+        if (mixed == null || place == null) return null;
+        var rank = mixed.add(requireNonNull(inbound.subject()), place, message.id());
+        if (rank instanceof MixedReturns.Rank.Unknown(var otherId)) return new Admission.OrderUnknown(otherId);
+        var known = rank instanceof MixedReturns.Rank.First ? DeduplicationResult.UNSEEN : DeduplicationResult.BLOCKED;
+        postpone(inbound, known, MixedReturns.WAIT);
+        return Admission.SKIP;
     }
 
     /** Above READ COMMITTED, the transaction may not see the messages that wait behind this one. */
