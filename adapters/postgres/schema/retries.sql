@@ -451,6 +451,20 @@ begin
              order by u.subject desc, u.stamp desc, u.id desc limit 1) is not null;
 end $$;
 
+-- Returns the highest stamp of the messages that hold up a subject, or null.
+create function unhandled_last_stamp(of_queue text, of_subject text)
+    returns bigint
+    language plpgsql stable strict
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set enable_sort = off
+        set jit = off
+as $$
+begin
+    return (select u.stamp from unhandled u
+             where u.queue = of_queue and u.subject between of_subject and of_subject and u.blocks and u.state <> 'DISCARDED'
+             order by u.subject desc, u.stamp desc, u.id desc limit 1);
+end $$;
+
 -- Returns whether an event must wait for a predecessor that is neither done nor stored. A stored one holds it up by
 -- its stamp, even if it blocked nothing so far. The caller holds lock_subject.
 create function unhandled_must_await(of_queue text, of_source text, of_subject text, predecessor text,

@@ -75,6 +75,19 @@ begin
              order by b.stamp desc, b.id desc limit 1);
 end $$;
 
+-- Returns the highest stamp of the messages that hold up a subject, or null.
+create function unhandled_last_stamp(of_queue text, of_subject text)
+    returns bigint
+    language plpgsql stable strict
+    set search_path from current set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set enable_sort = off set jit = off
+as $$
+begin
+    return (select u.stamp from unhandled u
+             where u.queue = of_queue and u.subject between of_subject and of_subject and u.blocks and u.state <> 'DISCARDED'
+             order by u.subject desc, u.stamp desc, u.id desc limit 1);
+end $$;
+
 -- Returns the first of the messages that hold up a publisher's subject.
 create function unhandled_first(of_queue text, of_subject text, of_publisher text)
     returns table (id bigint, state text, due_at timestamptz, has_begun boolean, is_stranded boolean)
@@ -824,7 +837,7 @@ begin
         union all
         select format('grant execute on function unhandled_before, unhandled_first, unhandled_must_await, unhandled_next,
                        unhandled_wake, unhandled_unblock, unhandled_stop_waiting, queue_used_bindings, queue_begin,
-                       queue_has_one_instance, queue_take_turns to %s', a.grantee::regrole)
+                       unhandled_last_stamp, queue_has_one_instance, queue_take_turns to %s', a.grantee::regrole)
           from pg_proc p, aclexplode(p.proacl) a where p.oid = 'unhandled_settle(bigint, bigint)'::regprocedure and a.grantee <> 0
     loop
         execute statement;

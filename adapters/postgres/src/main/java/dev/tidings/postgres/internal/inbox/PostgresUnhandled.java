@@ -34,9 +34,7 @@ public final class PostgresUnhandled implements UnhandledMessages {
                 exchange, routing_key, properties, body, publisher, stamp, predecessor_id, waits_until, claim)
         select ?, clock_timestamp() + ? * interval '1 ms', ?, ?, ?::timestamptz, ?::timestamptz, ?::timestamptz, ?, ?, ?, ?,
                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::jsonb, ?, ?,
-               coalesce(nullif(?, 0), (select u.stamp from {schema}.unhandled u
-                                        where u.queue = ? and u.subject = ? and u.blocks and u.state <> 'DISCARDED'
-                                        order by u.stamp desc, u.id desc limit 1), 0),
+               coalesce(nullif(?, 0), {schema}.unhandled_last_stamp(?, ?), 0),
                awaited.id, case when awaited.id is not null then clock_timestamp() + ? * interval '1 ms' end,
                (random() * 2 ^ 52)::bigint
           from (select case when {schema}.unhandled_must_await(?, ?, ?, ?, ?) then ? end as id offset 0) awaited

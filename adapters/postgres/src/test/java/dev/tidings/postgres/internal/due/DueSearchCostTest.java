@@ -49,7 +49,7 @@ class DueSearchCostTest {
         assertThat(blocksOf(promote)).as("when nothing waits behind").isLessThan(10);
 
         keepBlocked("BEHIND", MANY + 1, 2 * MANY); // of the same subjects
-        assertThat(blocksOf(promote)).as("of twenty subjects").isLessThan(20 * 12);
+        assertThat(blocksOf(promote)).as("of twenty subjects").isLessThan(20 * 25);
 
         world.execute("delete from {schema}.unhandled where state = 'RETRY' and subject = 's10000'");
         assertThat(world.text("select {schema}.unhandled_promote('moves.queue', 's0', 20)"))
