@@ -22,7 +22,9 @@ record Blockers(String queue, List<String> numbers) {
          where first.state = ? and (first.state = 'DEAD' or since < now() - interval '10 minutes') limit ?""";
 
     static Blockers of(Tables tables, Tables.Found queue, String state) throws SQLException {
-        if (queue.subjects() > MOST_NAMED) return new Blockers(queue.name(), List.of());
+        // The tables of preview 6 cannot answer the query.
+        if (queue.subjects() > MOST_NAMED || !tables.store().missingTables().isEmpty())
+            return new Blockers(queue.name(), List.of());
         var ids = tables.service()
                 .query(FIRST, row -> row.getLong(1), queue.name(), tables.bound(), state, queue.subjects());
         return new Blockers(

@@ -7,6 +7,7 @@ import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 
 /** Check that a schema has all tables, in the current version. The other checks of a schema need them. */
 final class SchemaTables implements Check {
@@ -17,6 +18,9 @@ final class SchemaTables implements Check {
 
     /** Services upgrade one at a time, so the doctor meets healthy ones with these tables. */
     private static final int OF_PREVIEW_6 = 32;
+
+    private static final Set<String> AFTER_PREVIEW_6 =
+            Set.of("outbox_subject", "outbox_link", "queue_start", "queue_turn", "queue_holder");
 
     private final StoreInspection store;
     private final List<String> there;
@@ -35,7 +39,7 @@ final class SchemaTables implements Check {
     @Override
     public List<Finding> look() {
         var missing = store.missingTables();
-        if (missing.isEmpty()) return outdated();
+        if (missing.isEmpty() || (AFTER_PREVIEW_6.containsAll(missing) && version() == OF_PREVIEW_6)) return outdated();
         if (missing.size() == StoreInspection.tables().size())
             return List.of(Finding.error(
                     CODE,

@@ -29,7 +29,7 @@ final class UnhandledMessages implements Check {
         select count(*), (extract(epoch from clock_timestamp() - min(came_at)) * 1000)::bigint
           from ((select came_at from {schema}.unhandled where state = 'RETRY' order by queue, last_failure, id limit ?)
                 union all
-                (select came_at from {schema}.unhandled where state = 'BEHIND' order by queue, subject, publisher limit ?)) u""";
+                (select came_at from {schema}.unhandled where state = 'BEHIND' order by queue, subject limit ?)) u""";
 
     private final Tables tables;
 
