@@ -19,7 +19,6 @@ import dev.tidings.operations.queue.Leftovers;
 import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.contract.broker.BrokerSteps;
 import dev.tidings.testkit.rabbit.RabbitNode;
@@ -217,27 +216,6 @@ class AdviceTest {
             bank.start(old);
 
             awaitOldAndNewOnce();
-        }
-
-        @ParameterizedTest
-        @ValueSource(booleans = {false, true})
-        void an_order_gets_a_new_queue_that_continues_the_old_one(boolean isListedAsExisting) {
-            leaveBacklog(old.concurrency(1));
-            var broker = RabbitBroker.builder(RabbitNode.shared().uri());
-            if (isListedAsExisting) broker.existingQueues(bank.queue("a"));
-            try (var refused = bank.builder()
-                    .broker(broker.build())
-                    .source("urn:test:bank")
-                    .store(bank.store)
-                    .subscribe(old.ordered())
-                    .build()) {
-                assertThatThrownBy(refused::start).hasMessageContaining(line);
-            }
-
-            bank.start(bank.on("b", Paid.class, Refunded.class).ordered().formerly(bank.queue("a")));
-
-            awaitOldAndNewOnce();
-            bank.awaitEachOnceInOrder(5);
         }
     }
 

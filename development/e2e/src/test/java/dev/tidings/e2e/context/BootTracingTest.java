@@ -20,6 +20,9 @@ import dev.tidings.testkit.memory.InMemoryStore;
 import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -121,7 +124,11 @@ class BootTracingTest {
                     attempts.add(Seen.after(message));
                     if (attempts.size() == 1) throw new IllegalStateException("cracked");
                 });
-        try (var telemetry = OpenTelemetrySdk.builder().build();
+        // Without a processor, the SDK makes no spans.
+        var spans = SdkTracerProvider.builder()
+                .addSpanProcessor(SimpleSpanProcessor.create(SpanExporter.composite()))
+                .build();
+        try (var telemetry = OpenTelemetrySdk.builder().setTracerProvider(spans).build();
                 var tidings = Tidings.builder()
                         .source("urn:test:tower")
                         .broker(InMemoryBroker.create().connect())
