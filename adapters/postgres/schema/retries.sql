@@ -10,6 +10,20 @@ create table queue_holder (
     PRIMARY KEY (queue, instance)
 );
 
+-- The subjects whose events have gone on without a predecessor from before the start of its binding.
+create table queue_passed (
+    queue     text not null,
+    subject   text not null,
+    publisher text not null,
+    -- That of the newest such event.
+    stamp     bigint not null,
+    passed_on date not null default CURRENT_DATE,
+    PRIMARY KEY (queue, subject, publisher)
+);
+
+-- Finds old rows to delete.
+CREATE INDEX queue_passed_on ON queue_passed (passed_on);
+
 -- Since when a queue gets the events of a binding. It waits for no earlier predecessor. Both values are stamps.
 create table queue_start (
     queue    text not null,
@@ -153,6 +167,23 @@ as $$
     select pg_advisory_xact_lock(hashtext('unhandled'::regclass::oid::text || ' ' || queue), hashtext(subject))
 $$;
 
+-- Tells the other instances of a queue of bindings that the broker is about to get. Such a row has the start 0, and no
+-- event is owed yet. Returns whether it has added one.
+create function queue_announce(of_queue text, exchanges text[], patterns text[])
+    returns boolean
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set jit = off
+as $$
+begin
+    if queue_has_one_instance(of_queue) or not exists (select from queue_start s where s.queue = of_queue) then
+        return false;
+    end if;
+    perform pg_advisory_xact_lock(hashtext('queue_start'::regclass::oid::text), hashtext(of_queue));
+    insert into queue_start select of_queue, b.exchange, b.pattern, 0, 9223372036854775807 from unnest(exchanges, patterns) b (exchange, pattern)
+        on conflict do nothing;
+    return found;
+end $$;
+
 -- Records the bindings of an instance, and forgets those that no running instance has. A new queue that may get events
 -- without a link has one reader until it knows better. "doubted" is null if its instances never take turns.
 create function queue_begin(of_queue text, exchanges text[], patterns text[], doubted text[])
@@ -168,8 +199,8 @@ begin
     delete from queue_start s
      where s.queue = of_queue and (s.exchange, s.pattern) not in (select * from unnest(exchanges, patterns)
                                                                  union select * from queue_used_bindings(of_queue));
-    insert into queue_start select of_queue, b.exchange, b.pattern, by_now, by_now from unnest(exchanges, patterns) b (exchange, pattern)
-        on conflict do nothing;
+    insert into queue_start as s select distinct of_queue, b.exchange, b.pattern, by_now, by_now from unnest(exchanges, patterns) b (exchange, pattern)
+        on conflict (queue, exchange, pattern) do update set since = by_now, oldest = least(s.oldest, by_now) where s.since = 0;
     insert into queue_turn (queue, unproven) select of_queue, doubted where doubted is not null on conflict do nothing;
 end $$;
 
@@ -183,6 +214,56 @@ begin
     return (select count(*) = 1 from service_running() r where of_queue = any(r.queues));
 exception when insufficient_privilege then
     return false;
+end $$;
+
+-- Returns whether a newer event has gone on without this one, unless a person has replayed this one since. The caller has
+-- moved the start back before. So with the lock, queue_pass has either ended, or will refuse.
+create function queue_is_overtaken(of_queue text, of_subject text, of_publisher text, its_stamp bigint, its_id text)
+    returns boolean
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+begin
+    perform lock_subject(of_queue, of_subject);
+    return exists (select from queue_passed p
+                    where p.queue = of_queue and p.subject = of_subject and p.publisher = of_publisher and p.stamp > its_stamp)
+       and not exists (select from unhandled u
+                        where u.queue = of_queue and u.source = of_publisher and u.message_id = its_id and u.replays > 0);
+end $$;
+
+-- Notes that an event goes on without such a predecessor. Returns false instead if the starts of the queue are no longer
+-- those that the caller has judged by. The commit of the event's effect makes the note durable.
+create function queue_pass(of_queue text, of_subject text, of_publisher text, its_stamp bigint, known_oldest bigint[])
+    returns boolean
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set jit = off
+as $$
+begin
+    perform set_config('synchronous_commit', 'off', true), lock_subject(of_queue, of_subject);
+    if array(select s.oldest from queue_start s where s.queue = of_queue order by 1) <> known_oldest then
+        return false;
+    end if;
+    -- A stored message may be that predecessor, and then holds the event up.
+    insert into queue_passed as p (queue, subject, publisher, stamp)
+    select of_queue, of_subject, of_publisher, its_stamp where unhandled_before(of_queue, of_subject, of_publisher, its_stamp, 0) is null
+        on conflict (queue, subject, publisher) do update set stamp = greatest(p.stamp, its_stamp), passed_on = current_date;
+    return true;
+end $$;
+
+-- Deletes up to 10,000 notes that are older than the links. Returns their number.
+create function queue_passed_forget()
+    returns integer
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off
+as $$
+declare
+    deleted int;
+begin
+    delete from queue_passed where ctid = any(array(
+        select p.ctid from queue_passed p where p.passed_on < current_date - 8 limit 10000 for update skip locked));
+    get diagnostics deleted = row_count;
+    return deleted;
 end $$;
 
 -- Adds what an instance has seen on its queues, and takes, renews or releases their turns. Returns their states.

@@ -49,6 +49,7 @@ final class QueueMeters {
             "too-old-to-deduplicate",
             "predecessor-missing",
             "order-unknown",
+            "overtaken",
             "its-process-died",
             "sink-refused",
             "undecodable",

@@ -3,17 +3,12 @@ package dev.tidings.simulation;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toCollection;
 
-import dev.tidings.Backoff;
-import dev.tidings.Message;
 import dev.tidings.RelaySettings;
-import dev.tidings.Subscription;
 import dev.tidings.Tidings;
-import dev.tidings.Transaction;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
-import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.Lane;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.OutgoingMessage;
@@ -28,10 +23,8 @@ import dev.tidings.testkit.memory.InMemoryStore;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -47,25 +40,12 @@ final class DeliverySchedule {
 
     private static final Duration LONGEST_CHAOS = Duration.ofSeconds(20);
     private static final Duration LONGEST_CALM = Duration.ofMinutes(20);
-    /** The backoff is at most 2 s, and a person helps after 20 s. */
-    private static final Duration LONGEST_BETWEEN_TRIES = Duration.ofSeconds(25);
-
-    /** More than the slowest network needs, and less than the sweep of the store. */
-    private static final Duration LONGEST_WAKE_UP = Duration.ofSeconds(5);
-
     private static final int MOST_STEPS = 400_000;
     private static final int MOST_REPLAYS = 20;
-    private static final int MOST_TRIES = 300;
+    static final int MOST_TRIES = 300;
 
-    /** The attempts of the backoff, and a margin for deaths that do not count, such as the first one. */
-    private static final int MOST_DEATHS = 6;
     /** Polls rarely, because each poll costs the simulation as much as a message. */
-    private static final RelaySettings RELAY =
-            RelaySettings.DEFAULT.poll(Duration.ofMillis(200), Duration.ofSeconds(3));
-
-    private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(200))
-            .max(Duration.ofSeconds(2))
-            .attempts(4);
+    static final RelaySettings RELAY = RelaySettings.DEFAULT.poll(Duration.ofMillis(200), Duration.ofSeconds(3));
 
     private final long seed;
     private final Wiring wiring;
@@ -84,15 +64,9 @@ final class DeliverySchedule {
     private final Set<Received> lostEffects = new HashSet<>();
     private final Ledger ledger = new Ledger();
     private final List<Service> services = new ArrayList<>();
-    private final Map<String, Integer> tries = new HashMap<>();
-    private final Map<String, Long> triedAt = new HashMap<>();
-    private final Map<String, Integer> deaths = new HashMap<>();
-    private final Map<String, Long> sentAt = new HashMap<>();
-    private final Map<String, Long> beganAt = new HashMap<>(); // by queue and subject
+    private final ScheduledSubscriber subscriber;
     private final int[] published;
     private final int[] publishing; // the threads of each instance that are not done
-    private boolean healed;
-    private boolean isRenamed;
 
     private record Received(String queue, String id) {}
 
@@ -134,6 +108,10 @@ final class DeliverySchedule {
         int ofB = failovers == Failovers.NONE ? 0 : random.nextInt(ofA == 0 ? 1 : 0, Failovers.MOST + 1);
         this.storeA = new ReplicatedStore(simulation, ofA, random.split(), wiring, (former, promoted) -> {});
         this.storeB = new ReplicatedStore(simulation, ofB, random.split(), wiring, this::excuseLostMessages);
+        this.subscriber = new ScheduledSubscriber(
+                new ScheduledSubscriber.Plans(seed, plan, batches, sends, order),
+                new ScheduledSubscriber.Surroundings(simulation, chances, ledger, traffic, wiring),
+                this::letsHandlersEnd);
     }
 
     ScheduleResult run() {
@@ -172,14 +150,11 @@ final class DeliverySchedule {
 
                     @Override
                     public void sent(OutgoingMessage message) {
-                        var id = String.valueOf(message.properties().messageId());
-                        if (sentAt.putIfAbsent(id, simulation.now()) == null && isOlderThanQueue(message))
-                            ledger.lost(id);
+                        subscriber.sent(String.valueOf(message.properties().messageId()));
                     }
                 }));
         for (int i = 0; i < plan.consuming(); i++)
-            services.add(
-                    new Service(world, "b" + i, traffic.to(storeB), (builder, process) -> consume(builder, process)));
+            services.add(new Service(world, "b" + i, traffic.to(storeB), subscriber::configure));
         // A later subscriber would miss earlier messages.
         services.getFirst().start();
         simulation.run(this::isSubscribed, MOST_STEPS, LONGEST_CALM);
@@ -193,21 +168,6 @@ final class DeliverySchedule {
         disrupt();
         simulation.run(() -> isOver() || services.stream().noneMatch(Service::isAlive), MOST_STEPS, LONGEST_CHAOS);
         calm();
-    }
-
-    /** A queue is not owed an event that was committed before its start, and that reaches the broker only afterwards. */
-    private boolean isOlderThanQueue(OutgoingMessage message) {
-        var link = EventLink.in(message.properties());
-        if (link == null) return false;
-        try {
-            for (var queue : plan.queues())
-                for (var start :
-                        storeB.primary().parts().order().startsOf(queue).all())
-                    if (link.own().stamp() < start.since()) return true;
-            return false;
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private boolean isSubscribed() {
@@ -234,7 +194,7 @@ final class DeliverySchedule {
             simulation.after(order.renamesAfter().plusSeconds(1), this::rename);
             return;
         }
-        isRenamed = true;
+        subscriber.rename();
         for (var service : services.subList(0, plan.consuming()))
             simulation.after(Duration.ofMillis(simulation.random().nextInt(3_000)), service::close);
     }
@@ -252,7 +212,7 @@ final class DeliverySchedule {
         chances.end();
         storeA.end();
         storeB.end();
-        healed = true;
+        subscriber.heal();
         for (int replays = 0; !isOver(); replays++) {
             boolean rests = simulation.run(() -> isOver() || hasDeadLetters(), MOST_STEPS, LONGEST_CALM);
             if (!rests || replays > MOST_REPLAYS) {
@@ -292,7 +252,8 @@ final class DeliverySchedule {
 
     private boolean isEmpty() {
         return waiting() == 0
-                && plan.queues().stream().allMatch(queue -> broker.waiting(queue) + broker.waiting(nameOf(queue)) == 0);
+                && plan.queues().stream()
+                        .allMatch(queue -> broker.waiting(queue) + broker.waiting(subscriber.nameOf(queue)) == 0);
     }
 
     private long waiting() {
@@ -322,8 +283,12 @@ final class DeliverySchedule {
 
     private void replay() throws SQLException {
         for (var dead : storeB.primary().parts().deadLetters().list(UnhandledFilter.ALL, 0, MOST_TRIES)) {
+            if (dead.failure().reason().equals("overtaken")) { // the person chooses to handle it out of order
+                ledger.lost(requireNonNull(dead.message().id()));
+                continue;
+            }
             // Each restart brings a closed breaker, and its first failure uses an attempt.
-            if (plan.failsOnlyForWantOfOthers() && letsHandlersEnd() && !isRenamed)
+            if (plan.failsOnlyForWantOfOthers() && letsHandlersEnd() && !subscriber.isRenamed())
                 ledger.violated(
                         dead.message().queue() + " gave up " + dead.message().id() + " because of an outage");
             if (letsHandlersEnd() && dead.failure().exception() == null)
@@ -350,7 +315,7 @@ final class DeliverySchedule {
         lost.forEach(each -> ledger.lost(each.queue(), each.id()));
         lostEffects.clear();
         // The new server has not counted the last deaths.
-        deaths.clear();
+        subscriber.forgetDeaths();
     }
 
     private static Set<Received> stored(InMemoryStore server) {
@@ -401,66 +366,6 @@ final class DeliverySchedule {
         var inLane = name;
         for (int i = 0; Lane.of(inLane, "") != 0; i++) inLane = name + "-" + i;
         return inLane;
-    }
-
-    private void consume(Tidings.Builder builder, SimulatedProcess process) {
-        builder.types(Handled.class).relay(RELAY);
-        for (var queue : plan.queues()) {
-            var subscription = Subscription.of(nameOf(queue))
-                    .concurrency(plan.concurrency())
-                    .retry(BACKOFF);
-            if (isRenamed) subscription = subscription.formerly(queue);
-            // A queue whose types declare a subject begins with one reader.
-            if (!order.hasLinks()) subscription = subscription.on(Applied.class, (message, tx) -> {});
-            subscription = batches.takesLists() && plan.batch() > 1
-                    ? subscription.onBatch(
-                            Happened.class,
-                            (messages, tx) -> messages.forEach(each -> handle(queue, each, tx, process)))
-                    : subscription.on(Happened.class, (message, tx) -> handle(queue, message, tx, process));
-            if (plan.hasBreaker())
-                subscription = subscription.circuitBreaker(
-                        wiring.breaker(new SimulatedBreaker(simulation, process + " " + queue)));
-            if (queue.equals(SchedulePlan.ORDERED)) subscription = subscription.ordered();
-            builder.subscribe(subscription.batched(plan.batch()));
-        }
-    }
-
-    private String nameOf(String queue) {
-        return isRenamed ? queue + ".renamed" : queue;
-    }
-
-    /** Without a fault, an event begins as soon as it has come and its predecessor is done. */
-    private void requireNoLostWakeUp(String queue, Message<Happened> message) {
-        var before = beganAt.put(queue + " " + message.data().subject(), simulation.now());
-        long free = Math.max(before == null ? 0 : before, sentAt.getOrDefault(message.id(), simulation.now()));
-        if (sends.isFaultless() && simulation.now() - free > LONGEST_WAKE_UP.toNanos())
-            ledger.violated(queue + " let " + message.data() + " sleep after its predecessor");
-    }
-
-    private void handle(String queue, Message<Happened> message, Transaction tx, SimulatedProcess process) {
-        int tried = tries.merge(queue + " " + message.id(), 1, Integer::sum);
-        if (tried > MOST_TRIES) ledger.violated(queue + " tried " + message.data() + " " + tried + " times");
-        // A batch rolls back whole if another instance commits a copy of one of its messages first.
-        int mostTries = plan.batch() > 1 ? 1 + traffic.repeatedCommits() : traffic.commitsOf(message.id());
-        if (sends.isFaultless() && tried > mostTries)
-            ledger.violated(queue + " ran its handler twice for " + message.data() + " without a fault");
-        var before = triedAt.put(queue + " " + message.id(), simulation.now());
-        if (before != null && letsHandlersEnd() && simulation.now() - before > LONGEST_BETWEEN_TRIES.toNanos())
-            ledger.violated(queue + " left " + message.data() + " waiting longer than its backoff");
-        requireNoLostWakeUp(queue, message);
-        tx.publish(new Handled(message.data().subject(), queue, message.id()));
-        if (healed) return;
-        if (simulation.now() < plan.away().toNanos()) throw new IllegalStateException("no answer");
-        double lot = new SplittableRandom(seed + message.id().hashCode() + queue.length()).nextDouble();
-        if (lot < plan.killers()) {
-            if (deaths.merge(queue + " " + message.id(), 1, Integer::sum) > MOST_DEATHS)
-                ledger.violated(queue + " dies repeatedly because of " + message.data());
-            chances.crashed();
-            process.die();
-        }
-        if (lot < plan.killers() + plan.broken()) throw new IllegalStateException("broken");
-        if (lot < plan.killers() + plan.broken() + plan.failing() && tried <= 2)
-            throw new IllegalStateException("not the first time");
     }
 
     private void note(List<PendingMessage> messages, ReferenceFormat format) {

@@ -248,34 +248,65 @@ class PredecessorsTest {
         registry.awaitInOrder(1, 2);
     }
 
-    @Test
-    void a_link_that_a_peer_has_copied_to_its_own_message_is_ignored() {
-        registry.subscribers(1, Moved.class);
-        long now = EventLink.stampOf(Instant.now());
-        var copied = new EventLink(
-                "ada",
-                new EventLink.Entry(now + 1, "original", registry.name, "customer.moved"),
-                List.of(new EventLink.Entry(now, "never", registry.name, "customer.moved")));
-        var body = """
-            {"specversion":"1.0","id":"own","source":"urn:peer","type":"customer.moved","subject":"ada",
-             "data":{"customer":"ada","number":1}}""";
-        var properties = new MessageProperties(
-                "application/cloudevents+json",
-                null,
-                "own",
-                null,
-                null,
-                null,
-                null,
-                null,
-                Map.of(EventLink.HEADER, copied.text()));
+    private EventLink.Entry moved(long stamp, String id) {
+        return new EventLink.Entry(stamp, id, registry.name, "customer.moved");
+    }
 
+    private void sendWithLink(String id, int number, EventLink.Entry own, EventLink.Entry... earlier) {
+        var body = """
+            {"specversion":"1.0","id":"%s","source":"urn:peer","type":"customer.moved","subject":"ada",
+             "data":{"customer":"ada","number":%d}}""".formatted(id, number);
+        var headers = Map.<String, Object>of(EventLink.HEADER, new EventLink("ada", own, List.of(earlier)).text());
+        var properties =
+                new MessageProperties("application/cloudevents+json", null, id, null, null, null, null, null, headers);
         try (var peer = Transport.POSTGRES.connect(registry.pool, registry.name)) {
             peer.start();
             var message = new OutgoingMessage(registry.name, "customer.moved", properties, body.getBytes(UTF_8));
             await().until(() ->
                     peer.publish(message, null, true).toCompletableFuture().get() instanceof PublishOutcome.Confirmed);
         }
+    }
+
+    @Test
+    void an_event_from_before_the_first_start_is_parked_if_its_follower_has_gone_first() throws Exception {
+        var early = moved(EventLink.stampOf(Instant.now().minusSeconds(60)), "early");
+        var subscriber = registry.subscriber(UnaryOperator.identity(), Moved.class);
+        registry.awaitReaders(publisher, 1);
+        sendWithLink("late", 2, moved(EventLink.stampOf(Instant.now()), "late"), early);
+        registry.awaitEffects(1);
+
+        sendWithLink("early", 1, early);
+
+        await().until(() -> registry.count("{schema}.unhandled where reason = 'overtaken'") == 1);
+        assertThat(registry.effects()).containsEntry("ada", List.of(2));
+        subscriber.deadLetters().replay(UnhandledFilter.ALL, ReplayPace.DEFAULT);
+        registry.awaitEffects(2);
+    }
+
+    @Test
+    void a_new_version_tells_the_old_instances_of_a_binding_before_the_broker_gets_it() {
+        registry.subscribers(1, Moved.class);
+        registry.sql.execute("""
+            create table %1$s.seen (exchange text, was_bound boolean);
+            create function %1$s.see() returns trigger language plpgsql as $$ begin
+                insert into %1$s.seen select new.exchange, exists (select from tidings_broker.binding b where b.exchange = new.exchange);
+                return null;
+            end $$;
+            create trigger see after insert on %1$s.queue_start for each row execute function %1$s.see()""".formatted(registry.name));
+
+        registry.subscribers(1, Moved.class, Billed.class);
+
+        assertThat(registry.sql.queryForList("select was_bound from " + registry.name + ".seen", Boolean.class))
+                .containsExactly(false);
+        await().until(() -> registry.count("{schema}.queue_start where since > 0") == 2);
+    }
+
+    @Test
+    void a_link_that_a_peer_has_copied_to_its_own_message_is_ignored() {
+        registry.subscribers(1, Moved.class);
+        long now = EventLink.stampOf(Instant.now());
+
+        sendWithLink("own", 1, moved(now + 1, "original"), moved(now, "never"));
 
         registry.awaitInOrder(1, 1);
     }

@@ -45,8 +45,8 @@ final class FirstContact {
         return isDatabaseUp;
     }
 
-    void connect(Broker broker, Topology topology, ChangeWatch changes) {
-        changes.start(isDatabaseUp, topology, part -> connect(broker, part));
+    void connect(Broker broker, Topology topology, ChangeWatch changes, Runnable announce) {
+        changes.start(isDatabaseUp, topology, announce, part -> connect(broker, part));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the first future has the result

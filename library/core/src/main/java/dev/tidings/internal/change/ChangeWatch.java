@@ -88,17 +88,21 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
     /**
      * Compares, and then declares the topology that need not wait for a move. Call it before the consumers start.
      *
+     * @param announce runs after the comparison, before the broker gets a binding
      * @param connect starts the broker, and declares a topology
      * @throws ConfigurationException if this version must not run; nothing has changed then
      */
-    public void start(boolean isDatabaseUp, Topology whole, Consumer<Topology> connect) {
+    public void start(boolean isDatabaseUp, Topology whole, Runnable announce, Consumer<Topology> connect) {
         topology = whole;
         parts.inlets().values().forEach(Inlet::hold);
         try {
-            if (isDatabaseUp)
+            if (isDatabaseUp) {
                 canSkipLook = compare(own.declared().queues().keySet(), () -> connect.accept(Topology.empty()))
                         .areNone();
-            else distrust();
+                announce.run();
+            } else {
+                distrust();
+            }
         } catch (UnavailableException e) {
             distrust();
         } catch (StoreException e) {

@@ -234,6 +234,11 @@ public final class Consumers {
         return consumers.stream().map(QueueConsumer::state).toList();
     }
 
+    /** Tells the other instances of new bindings, and may wait for them. Call it before the broker gets the bindings. */
+    public void announceBindings() {
+        if (orders != null) orders.announce();
+    }
+
     /** Begins to fetch messages. Idempotent; does nothing after {@link #close}. */
     public void start() {
         if (pauses != null && orders != null && !consumers.isEmpty()) {

@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.BrokerStatus;
 import dev.tidings.Ordering;
+import dev.tidings.StoreException;
 import dev.tidings.Subscription;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.BackgroundTask;
+import dev.tidings.internal.background.DueWatch;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.consumer.intake.QueueOrder;
 import dev.tidings.internal.store.DueWork;
@@ -90,6 +92,26 @@ final class OrderWatch {
         task.start();
         try {
             if (waits && !task.isStopping()) environment.await(firstLook, FIRST_LOOK);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Call it before the broker gets the bindings. If one is new, it waits until the other instances of its queue know of
+     * it. Otherwise they would let events pass the first ones of that binding.
+     */
+    void announce() {
+        try {
+            boolean isNew = false;
+            for (var each : queues) {
+                var predecessors = each.order.predecessors();
+                if (predecessors != null)
+                    isNew |= store.order().announce(each.consumer.queue(), predecessors.bindings());
+            }
+            if (isNew) environment.await(new CountDownLatch(1), DueWatch.TRUSTED_FOR);
+        } catch (SQLException e) {
+            throw DatabaseOutage.unavailableOr(e, () -> new StoreException("cannot announce the bindings", e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -16,14 +16,20 @@ public interface OrderRecords {
     record Binding(String exchange, String pattern) {}
 
     /**
-     * @param since the stamp at which the first instance with this binding started
+     * @param since the stamp at which the first instance with this binding started; 0 while it is only announced
      * @param oldest the stamp of the oldest event that the queue is known to be owed
      * @param isUsed whether a running instance has the binding
      */
     record Start(Binding binding, long since, long oldest, boolean isUsed) {}
 
     /** @param hasOldBlockers whether a stored message may block a subject although no new link names it */
-    record Starts(List<Start> all, boolean hasOldBlockers) {}
+    record Starts(List<Start> all, boolean hasOldBlockers) {
+
+        /** Returns the oldest stamps in rising order. They change with each change of a start. */
+        public long[] oldest() {
+            return all.stream().mapToLong(Start::oldest).sorted().toArray();
+        }
+    }
 
     /**
      * Adds the bindings that are new, and forgets those that no running instance has.
@@ -32,10 +38,32 @@ public interface OrderRecords {
      */
     void begin(String queue, Set<Binding> bindings, @Nullable Set<String> doubted) throws SQLException;
 
+    /**
+     * Adds bindings that the broker is about to get, if other instances read the queue. No event of such a binding is owed
+     * until {@link #begin} gives it a start.
+     *
+     * @return whether it has added one
+     */
+    boolean announce(String queue, Set<Binding> bindings) throws SQLException;
+
     Starts startsOf(String queue) throws SQLException;
 
     /** Notes that a binding has brought an event with this stamp. */
     void received(String queue, Binding binding, long stamp) throws SQLException;
+
+    /** A linked event in one queue. */
+    record Event(String queue, String subject, String publisher, long stamp, String id) {}
+
+    /**
+     * Notes that an event goes on without a predecessor from before the start of its binding, unless a stored message
+     * holds it up.
+     *
+     * @return false, without a note, if the starts have changed since they were read
+     */
+    boolean pass(Event event, Starts read) throws SQLException;
+
+    /** Returns whether a newer event has {@linkplain #pass passed} this one, unless a person has replayed this one. */
+    boolean isOvertaken(Event event) throws SQLException;
 
     /**
      * @param wants whether the instance can read the queue now
@@ -74,6 +102,6 @@ public interface OrderRecords {
      */
     List<Turn> takeTurns(String instance, String transport, List<Wish> wishes, Duration lease) throws SQLException;
 
-    /** Deletes some expired links. Returns whether there were any. */
+    /** Deletes some expired links, and notes of {@link #pass}. Returns whether there were any. */
     boolean forgetLinks() throws SQLException;
 }

@@ -1,10 +1,12 @@
 package dev.tidings.testkit.memory;
 
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.internal.store.ChainPlace;
 import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.OrderRecords;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,10 @@ final class MemoryOrder implements OrderRecords {
     private final MemoryServices services;
     private final Map<String, Map<Binding, Start>> starts = new HashMap<>();
     private final Map<String, Row> turns = new HashMap<>();
+
+    private final Map<List<String>, Passed> passed = new HashMap<>(); // by queue, subject and publisher
+
+    private record Passed(long stamp, Instant at) {}
 
     private record Holder(String instance, Instant until) {}
 
@@ -50,9 +56,24 @@ final class MemoryOrder implements OrderRecords {
             long now = EventLink.stampOf(database.now());
             var own = starts.computeIfAbsent(queue, none -> new HashMap<>());
             own.keySet().removeIf(each -> !bindings.contains(each) && !isUsed(queue, each));
-            for (var each : bindings) own.putIfAbsent(each, new Start(each, now, now, true));
+            for (var each : bindings)
+                own.merge(
+                        each,
+                        new Start(each, now, now, true),
+                        (old, fresh) ->
+                                old.since() == 0 ? new Start(each, now, Math.min(old.oldest(), now), true) : old);
             if (doubted == null || turns.containsKey(queue)) return;
             turns.computeIfAbsent(queue, none -> new Row()).unproven.addAll(doubted);
+        });
+    }
+
+    @Override
+    public boolean announce(String queue, Set<Binding> bindings) {
+        return database.guarded(() -> {
+            var own = starts.getOrDefault(queue, Map.of());
+            if (own.isEmpty() || isAlone(queue) || own.keySet().containsAll(bindings)) return false;
+            for (var each : bindings) own.putIfAbsent(each, new Start(each, 0, Long.MAX_VALUE, true));
+            return true;
         });
     }
 
@@ -83,6 +104,37 @@ final class MemoryOrder implements OrderRecords {
         database.change(() -> starts.getOrDefault(queue, new HashMap<>())
                 .computeIfPresent(
                         binding, (same, old) -> new Start(binding, old.since(), Math.min(stamp, old.oldest()), true)));
+    }
+
+    @Override
+    public boolean pass(Event event, Starts read) {
+        return database.guarded(() -> {
+            if (!Arrays.equals(read.oldest(), startsOf(event.queue()).oldest())) return false;
+            var place = new ChainPlace(event.publisher(), event.stamp());
+            if (unhandled.chain(event.queue(), event.subject()).anyMatch(row -> row.holdsUp(place, 0))) return true;
+            passed.merge(
+                    keyOf(event),
+                    new Passed(event.stamp(), database.now()),
+                    (old, fresh) -> new Passed(Math.max(old.stamp(), fresh.stamp()), fresh.at()));
+            return true;
+        });
+    }
+
+    @Override
+    public boolean isOvertaken(Event event) {
+        return database.guarded(() -> {
+            var newer = passed.get(keyOf(event));
+            return newer != null
+                    && newer.stamp() > event.stamp()
+                    && unhandled
+                            .rows(UnhandledFilter.ALL.queue(event.queue()))
+                            .noneMatch(row -> row.replays > 0
+                                    && event.id().equals(row.kept().id()));
+        });
+    }
+
+    private static List<String> keyOf(Event event) {
+        return List.of(event.queue(), event.subject(), event.publisher());
     }
 
     @Override
@@ -126,7 +178,11 @@ final class MemoryOrder implements OrderRecords {
 
     @Override
     public boolean forgetLinks() {
-        return database.guarded(links::forget);
+        return database.guarded(() -> {
+            var old = database.now().minus(Duration.ofDays(8));
+            boolean hadNotes = passed.values().removeIf(each -> each.at().isBefore(old));
+            return links.forget() || hadNotes;
+        });
     }
 
     Set<String> inTurns(Set<String> queues) {

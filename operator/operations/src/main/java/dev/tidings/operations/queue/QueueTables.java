@@ -34,6 +34,7 @@ record QueueTables(Service service, String queue) {
             "announcement where queue",
             "subscription_pause where queue",
             "queue_start where queue",
+            "queue_passed where queue",
             "queue_turn where queue",
             "inbox_consumer where consumer");
 

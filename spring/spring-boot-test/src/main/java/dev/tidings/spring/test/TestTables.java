@@ -20,6 +20,7 @@ final class TestTables {
             "outbox",
             "outbox_link",
             "outbox_subject",
+            "queue_passed",
             "outbox_route",
             "outbox_unrouted",
             "scheduled",

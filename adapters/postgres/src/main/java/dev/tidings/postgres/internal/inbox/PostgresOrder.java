@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** The rows of {@code queue_start} and {@code queue_turn}, and the retention of links. */
+/** The rows of {@code queue_start}, {@code queue_passed} and {@code queue_turn}, and the retention of links. */
 public record PostgresOrder(Database database, Schema schema) implements OrderRecords {
 
     private static final String BEGIN = "select {schema}.queue_begin(?, ?, ?, ?::text[])";
@@ -32,7 +32,11 @@ public record PostgresOrder(Database database, Schema schema) implements OrderRe
             "update {schema}.queue_start set oldest = least(oldest, ?) where queue = ? and exchange = ? and pattern = ?";
 
     private static final String TAKE_TURNS = "select * from {schema}.queue_take_turns(?, ?, ?::jsonb, ?)";
-    private static final String FORGET_LINKS = "select {schema}.outbox_links_forget() > 0";
+    private static final String ANNOUNCE = "select {schema}.queue_announce(?, ?, ?)";
+    private static final String PASS = "select {schema}.queue_pass(?, ?, ?, ?, ?)";
+    private static final String IS_OVERTAKEN = "select {schema}.queue_is_overtaken(?, ?, ?, ?, ?)";
+    private static final String FORGET_LINKS =
+            "select {schema}.outbox_links_forget() + {schema}.queue_passed_forget() > 0";
 
     @Override
     public void begin(String queue, Set<Binding> bindings, @Nullable Set<String> doubted) throws SQLException {
@@ -46,11 +50,19 @@ public record PostgresOrder(Database database, Schema schema) implements OrderRe
     }
 
     @Override
+    public boolean announce(String queue, Set<Binding> bindings) throws SQLException {
+        return ask(
+                ANNOUNCE,
+                queue,
+                bindings.stream().map(Binding::exchange).toArray(String[]::new),
+                bindings.stream().map(Binding::pattern).toArray(String[]::new));
+    }
+
+    @Override
     public Starts startsOf(String queue) throws SQLException {
         return new Starts(
                 Statements.rows(database, schema.in(STARTS), PostgresOrder::start, queue, queue),
-                Statements.rows(database, schema.in(HAS_OLD_BLOCKERS), row -> row.getBoolean(1), queue)
-                        .getFirst());
+                ask(HAS_OLD_BLOCKERS, queue));
     }
 
     private static Start start(ResultSet row) throws SQLException {
@@ -61,6 +73,23 @@ public record PostgresOrder(Database database, Schema schema) implements OrderRe
     @Override
     public void received(String queue, Binding binding, long stamp) throws SQLException {
         Statements.run(database, schema.in(RECEIVED), stamp, queue, binding.exchange(), binding.pattern());
+    }
+
+    @Override
+    public boolean pass(Event event, Starts read) throws SQLException {
+        return ask(
+                PASS, event.queue(), StoredText.of(event.subject()), event.publisher(), event.stamp(), read.oldest());
+    }
+
+    @Override
+    public boolean isOvertaken(Event event) throws SQLException {
+        return ask(
+                IS_OVERTAKEN,
+                event.queue(),
+                StoredText.of(event.subject()),
+                event.publisher(),
+                event.stamp(),
+                event.id());
     }
 
     @Override
@@ -98,7 +127,11 @@ public record PostgresOrder(Database database, Schema schema) implements OrderRe
 
     @Override
     public boolean forgetLinks() throws SQLException {
-        return Statements.rows(database, schema.in(FORGET_LINKS), row -> row.getBoolean(1))
+        return ask(FORGET_LINKS);
+    }
+
+    private boolean ask(String sql, Object... values) throws SQLException {
+        return Statements.rows(database, schema.in(sql), row -> row.getBoolean(1), values)
                 .getFirst();
     }
 }

@@ -51,7 +51,8 @@ public final class MigrationScripts {
             "V32__work_due.sql",
             "V33__one_stop.sql",
             "V34__links.sql",
-            "V35__followers.sql");
+            "V35__followers.sql",
+            "V36__starts.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

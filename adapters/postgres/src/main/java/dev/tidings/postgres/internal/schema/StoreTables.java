@@ -69,7 +69,8 @@ public final class StoreTables {
             "outbox_link",
             "queue_start",
             "queue_turn",
-            "queue_holder");
+            "queue_holder",
+            "queue_passed");
 
     private StoreTables() {}
 }

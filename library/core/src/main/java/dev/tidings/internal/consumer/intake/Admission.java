@@ -13,6 +13,7 @@ public sealed interface Admission {
     Admission HANDLE = new Handle();
     Admission DUPLICATE = new Duplicate();
     Admission SKIP = new Skip();
+    Admission OVERTAKEN = new Overtaken();
 
     /** The handler runs. */
     record Handle() implements Admission {}
@@ -49,6 +50,16 @@ public sealed interface Admission {
                     + " with the routing key " + LogText.of(predecessor.routingKey())
                     + ", has not arrived. To go on without it, replay this event";
             return new Failure(attempts, "predecessor-missing", detail, null, null, null);
+        }
+    }
+
+    /** No handler runs: the event is from before the start of its binding, and a newer one has gone on without it. */
+    record Overtaken() implements Admission {
+
+        public Failure asFailure(int attempts) {
+            var detail = "it was published before its handler first started, and a newer event of its subject has gone"
+                    + " first. Replay it to handle it anyway, or discard it";
+            return new Failure(attempts, "overtaken", detail, null, null, null);
         }
     }
 

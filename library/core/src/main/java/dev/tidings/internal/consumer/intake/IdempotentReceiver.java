@@ -92,15 +92,16 @@ public final class IdempotentReceiver implements Deduplication {
         if (ofSplit != null) return ofSplit;
         if (claim != null) return admitStored(inbound, claim, message);
         var sought = questions.about(inbound, message);
-        if (needsNoLookup(inbound, message, sought)) return Admission.HANDLE;
-        if (ahead.isUnseen(inbound, sought)) return copies.begin(inbound, message);
+        boolean isOvertaken = questions.isOvertaken(inbound, message);
+        if (!isOvertaken && needsNoLookup(inbound, message, sought)) return Admission.HANDLE;
+        if (!isOvertaken && ahead.isUnseen(inbound, sought)) return copies.begin(inbound, message);
         var known = fromStore(() -> memory.looks().look(sought, ahead));
         return switch (known) {
             case SEEN -> skipDuplicate(inbound, message);
             case WAITING ->
                 copies.freeIdFor(inbound) ? admit(inbound, message) : copies.takeOverOrSkip(inbound, message);
             case FORGOTTEN -> new Admission.TooOld(message.time());
-            case BLOCKED, EARLY, UNSEEN -> admitNew(inbound, message, known);
+            case BLOCKED, EARLY, UNSEEN -> isOvertaken ? Admission.OVERTAKEN : admitNew(inbound, message, known);
         };
     }
 
@@ -114,6 +115,7 @@ public final class IdempotentReceiver implements Deduplication {
 
     private Admission admitStored(InboundMessage inbound, Claimed claim, Message<?> message) throws Exception {
         if (isHandled(claim, message)) return skipDuplicate(inbound, message);
+        if (questions.isOvertaken(inbound, message)) return Admission.OVERTAKEN;
         var missing = claim.isOverdue() ? questions.missingBefore(inbound, message) : null;
         return missing == null ? Admission.HANDLE : new Admission.PredecessorMissing(missing);
     }
@@ -181,8 +183,10 @@ public final class IdempotentReceiver implements Deduplication {
         var unseen = new ArrayList<T>();
         var known = new HashSet<MessageIdentity>();
         for (int i = 0; i < items.size(); i++) {
-            var message = requireNonNull(inboundOf.apply(items.get(i)).decoded());
+            var inbound = inboundOf.apply(items.get(i));
+            var message = requireNonNull(inbound.decoded());
             if (results.get(i) == DeduplicationResult.UNSEEN
+                    && !questions.isOvertaken(inbound, message)
                     && isUntouchedBySplit(message)
                     && known.add(MessageIdentity.of(memory.keyOf(queue, message)))) unseen.add(items.get(i));
         }

@@ -25,14 +25,16 @@ final class InboxQuestions {
         this.order = order;
     }
 
-    /** Returns the question for a decoded message. It may first note that the queue is owed older events. */
+    /** Returns the question for a decoded message. It may first tell the store of events from before the start. */
     Inbox.Sought about(InboundMessage inbound, Message<?> message) throws InterruptedException {
         var key = memory.keyOf(queue, message);
         if (order.placeOf(inbound) == null) return Inbox.Sought.of(key);
         var link = order.linkOf(inbound);
         if (link == null) return new Inbox.Sought(key, message.subject());
         return fromStore(() -> {
-            requireNonNull(order.predecessors()).received(link.own());
+            var predecessors = requireNonNull(order.predecessors());
+            predecessors.received(link.own());
+            predecessors.notePassing(inbound, link, message.source());
             return about(inbound, key, link);
         });
     }
@@ -65,6 +67,12 @@ final class InboxQuestions {
         if (link == null || order.isAsked() || sought.predecessor() != null) return false;
         var predecessors = requireNonNull(order.predecessors());
         return predecessors.of(inbound, link) != null || predecessors.isFirstOfAll(link);
+    }
+
+    boolean isOvertaken(InboundMessage inbound, Message<?> message) throws InterruptedException {
+        var link = order.linkOf(inbound);
+        if (link == null || order.placeOf(inbound) == null) return false;
+        return fromStore(() -> requireNonNull(order.predecessors()).isOvertaken(inbound, link, message.source()));
     }
 
     void committed(Message<?> message) {

@@ -10,6 +10,7 @@ import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.store.OrderRecords;
 import dev.tidings.internal.store.OrderRecords.Binding;
 import dev.tidings.internal.store.OrderRecords.Start;
+import dev.tidings.internal.store.OrderRecords.Starts;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.spi.Environment;
@@ -56,7 +57,6 @@ public final class Predecessors {
     private volatile @Nullable Known known;
     private volatile Map<String, Set<String>> families = Map.of();
     private volatile boolean isUsed;
-    private volatile boolean hasLeftOver;
     private volatile long refreshedAt;
 
     /**
@@ -74,11 +74,14 @@ public final class Predecessors {
         }
     }
 
-    /** @param byRoute caches the earliest start that matches an exchange and a routing key */
-    private record Known(List<Start> starts, boolean hasOldBlockers, Map<Binding, Optional<Start>> byRoute) {
+    /**
+     * @param starts those that count, with what this instance has seen and inherited
+     * @param byRoute caches the earliest start that matches an exchange and a routing key
+     */
+    private record Known(List<Start> starts, Starts stored, Map<Binding, Optional<Start>> byRoute) {
 
-        Known(List<Start> starts, boolean hasOldBlockers) {
-            this(starts, hasOldBlockers, new ConcurrentHashMap<>());
+        Known(List<Start> starts, Starts stored) {
+            this(starts, stored, new ConcurrentHashMap<>());
         }
     }
 
@@ -127,9 +130,9 @@ public final class Predecessors {
                 starts.merge(each.binding(), each, (old, read) -> old.oldest() < read.oldest() ? old : read);
         var linked = inbox.familiesOf(queue);
         inherit(linked, starts);
-        known = new Known(List.copyOf(starts.values()), stored.hasOldBlockers());
+        known = new Known(List.copyOf(starts.values()), stored);
         families = linked;
-        hasLeftOver = stored.all().stream().anyMatch(each -> !starts.containsKey(each.binding()));
+
         refreshedAt = now;
     }
 
@@ -146,7 +149,11 @@ public final class Predecessors {
 
     /** Returns whether the store has the start of a binding that no longer counts. */
     public boolean hasLeftOver() {
-        return hasLeftOver;
+        var now = known;
+        return now != null
+                && now.stored().all().stream()
+                        .anyMatch(each -> now.starts().stream()
+                                .noneMatch(counting -> counting.binding().equals(each.binding())));
     }
 
     /** A queue that continues the work of another is owed the same events. */
@@ -206,7 +213,7 @@ public final class Predecessors {
                         ? new Start(binding, each.since(), Math.min(stamp, each.oldest()), each.isUsed())
                         : each)
                 .toList();
-        known = new Known(starts, before.hasOldBlockers());
+        known = new Known(starts, before.stored());
     }
 
     /** Returns the newest earlier event that the queue may get, or null. */
@@ -233,11 +240,49 @@ public final class Predecessors {
         return null;
     }
 
+    /**
+     * Tells the store if the event goes on without a predecessor from before the start. Another instance may have got that
+     * one after all. Then either the start has moved back and the event waits, or that instance finds the note.
+     */
+    void notePassing(InboundMessage inbound, EventLink link, URI source) throws SQLException {
+        if (inbound.isAfterAllEarlier()) return;
+        for (var now = known; now != null && passes(inbound, link); now = known) {
+            if (records.pass(eventOf(link, source), now.stored())) return;
+            refresh();
+        }
+    }
+
+    private boolean passes(InboundMessage inbound, EventLink link) {
+        for (var entry : link.earlier()) {
+            var start = startOf(entry);
+            if (start == null || entry.stamp() >= start.oldest()) continue;
+            var awaited = of(inbound, link);
+            return awaited == null || awaited.entry().stamp() < entry.stamp();
+        }
+        return false;
+    }
+
+    /** Returns whether this event is from before the start, and a newer one of its subject has gone on without it. */
+    boolean isOvertaken(InboundMessage inbound, EventLink link, URI source) throws SQLException {
+        if (!isOlderThanBinding(link.own())) return false;
+        received(link.own());
+        return !inbound.isAfterAllEarlier() && records.isOvertaken(eventOf(link, source));
+    }
+
+    private OrderRecords.Event eventOf(EventLink link, URI source) {
+        return new OrderRecords.Event(
+                queue,
+                link.subject(),
+                source.toString(),
+                link.own().stamp(),
+                link.own().id());
+    }
+
     /** Returns whether no stored message can hold up an event that has no predecessor. */
     boolean isFirstOfAll(EventLink link) {
         var now = known;
         return now != null
-                && !now.hasOldBlockers()
+                && !now.stored().hasOldBlockers()
                 && link.earlier().size() < EventLink.MOST_ROUTES
                 && link.earlier().stream().noneMatch(each -> isBound(each) || each.hasRouteOf(link.own()));
     }

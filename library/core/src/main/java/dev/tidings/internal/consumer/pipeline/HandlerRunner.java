@@ -58,6 +58,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
             case Admission.PartlyHandled partly -> new AttemptOutcome.Failed(partly.asFailure(attempt.number()));
             case Admission.PredecessorMissing missing -> new AttemptOutcome.Failed(missing.asFailure(attempt.number()));
             case Admission.OrderUnknown unknown -> new AttemptOutcome.Failed(unknown.asFailure(attempt.number()));
+            case Admission.Overtaken late -> new AttemptOutcome.Failed(late.asFailure(attempt.number()));
             case Admission.TooOld old -> new AttemptOutcome.Failed(old.asFailure(attempt.number()));
         };
     }
