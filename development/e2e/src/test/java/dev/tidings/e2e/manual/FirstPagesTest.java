@@ -189,12 +189,22 @@ class FirstPagesTest {
     void concurrent_moves_of_one_customer_arrive_in_the_order_of_their_commits() {
         var id = UUID.randomUUID();
         sql.sql("insert into customer values (?)").param(id).update();
+        // The numbers of the rows have the order of the inserts. A deferred trigger sees that of the commits.
+        sql.sql("""
+            create table committed (n serial, city text);
+            create function note_commit() returns trigger language plpgsql as $$ begin
+                insert into committed (city) values (new.city);
+                return null;
+            end $$;
+            create constraint trigger note_commit after insert on address initially deferred
+                for each row execute function note_commit()""").update();
         var customers = application.getBean(Customers.class);
 
         IntStream.range(0, 50).parallel().forEach(each -> customers.move(id, "city " + each));
 
         await().until(() -> texts("select city from label").size() == 50);
-        assertThat(texts("select city from label order by n")).isEqualTo(texts("select city from address order by n"));
+        assertThat(texts("select city from label order by n"))
+                .isEqualTo(texts("select city from committed order by n"));
     }
 
     @Test

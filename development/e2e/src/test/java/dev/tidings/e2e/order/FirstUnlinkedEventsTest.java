@@ -9,6 +9,7 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.change.Transport;
 import dev.tidings.e2e.order.Registry.Billed;
 import dev.tidings.e2e.order.Registry.Moved;
+import dev.tidings.testkit.rabbit.RabbitNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first events of another program come to a queue that all instances read. */
 @Tag("rabbitmq")
@@ -115,5 +117,21 @@ class FirstUnlinkedEventsTest {
         old.close();
         registry.subscribers(1, Moved.class, Billed.class);
         await().untilAsserted(() -> assertThat(registry.effects()).containsEntry("ada", List.of(1, 2, 3)));
+    }
+
+    /** A reader with a smaller prefetch would return a part of the returned messages behind the others. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    @Tag("release-large")
+    void each_reader_in_turn_has_the_same_prefetch(int concurrency) {
+        registry.use(Transport.RABBITMQ);
+        registry.subscriber(queue -> queue.concurrency(concurrency), Moved.class);
+
+        registry.peer().publisher().publish(new Moved("ada", 1));
+
+        await().untilAsserted(() -> assertThat(RabbitNode.shared()
+                        .ctl("list_consumers", "queue_name", "prefetch_count")
+                        .lines())
+                .contains(registry.queue + "\t64"));
     }
 }
