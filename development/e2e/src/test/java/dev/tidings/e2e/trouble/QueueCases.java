@@ -113,7 +113,7 @@ final class QueueCases {
     private static Remedy replayFailsAgain(Ward ward) throws Exception {
         var tidings = ward.start();
         ward.mail.fail(new IllegalArgumentException("no address"));
-        tidings.inTransaction(tx -> IntStream.range(0, 30).forEach(n -> tx.publish(ADA)));
+        tidings.inTransaction(tx -> IntStream.range(0, 30).forEach(n -> tx.publish(new UserCreated("u" + n))));
         Faces.patiently().until(() -> tidings.deadLetters().count(UnhandledFilter.ALL) == 30);
         var jobs = new Jobs(ward.service());
         var id = jobs.count(UUID.randomUUID(), Verb.REPLAY, UnhandledFilter.ALL, "ada")
@@ -248,7 +248,7 @@ final class QueueCases {
         ward.publish(ADA);
         ward.alternateWith("state=\"open\"} 1.0");
         ward.mail.hang();
-        ward.publish(ADA);
+        ward.publish(new UserCreated("bob"));
         breaker.transitionToHalfOpenState();
         ward.alternateWith("state=\"half-open\"} 1.0");
         return ward.mail::work;
