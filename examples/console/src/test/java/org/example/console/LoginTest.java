@@ -58,7 +58,7 @@ class LoginTest {
         return SpringApplication.run(
                 ConsoleApplication.class,
                 "--server.port=0",
-                "--server.request.header.forwarded.strategy=native",
+                "--server.request.header.forwarded.strategy=web-server",
                 "--OIDC_ISSUER=" + provider,
                 "--OIDC_CLIENT_ID=console",
                 "--OIDC_CLIENT_SECRET=secret",
