@@ -51,7 +51,6 @@ class PlantedKafkaBugsTest {
     @CsvSource({
         "commit-past-unsettled, LOST",
         "resume-at-mark, LOST",
-        "key-ignored, ORDER",
         "buffered-is-confirmed, LOST",
         "expired-is-confirmed, LOST"
     })

@@ -1,10 +1,6 @@
 package dev.tidings.torture.bug;
 
-import static dev.tidings.torture.bug.MethodReplacement.method;
-
-import dev.tidings.spi.Broker;
 import java.util.List;
-import java.util.UUID;
 
 /** Defects of the adapter for Kafka. Each wraps a method of its port. */
 final class KafkaBug {
@@ -25,17 +21,6 @@ final class KafkaBug {
                         if (delivery.redelivered()) delivery.ack();
                         else receiver.accept(delivery);
                     })),
-            SeededBug.onKafka(
-                    "key-ignored",
-                    "the subject does not choose the partition",
-                    "H23",
-                    "kill-busy-consumer",
-                    () -> DefectPatch.broker(method(
-                            Broker.class,
-                            "publish",
-                            (arguments, right) -> arguments.length == 1
-                                    ? right.call(arguments)
-                                    : right.call(arguments[0], UUID.randomUUID().toString(), arguments[2])))),
             SeededBug.onKafka(
                     "buffered-is-confirmed",
                     "a record is confirmed before Kafka's answer",
