@@ -25,7 +25,7 @@ final class Ledger {
                               when 1 then '{ordered,rejected}'
                               when 2 then '{ordered,reserved,released,rejected}'
                               else '{ordered,reserved,confirmed}' end::text[]) kind)
-        select format('order %s: %s %s times', number, kind, count(effect.id))
+        select format('order %s: %s %s times %s', number, kind, count(effect.id), array_agg(effect order by effect.id))
           from expected full join effect using (kind, number)
          group by kind, number
         having count(effect.id) <> 1 or count(expected.kind) = 0
