@@ -15,12 +15,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first events of another program come to a queue that all instances read. */
 @Tag("rabbitmq")
@@ -119,19 +119,30 @@ class FirstUnlinkedEventsTest {
         await().untilAsserted(() -> assertThat(registry.effects()).containsEntry("ada", List.of(1, 2, 3)));
     }
 
-    /** A reader with a smaller prefetch would return a part of the returned messages behind the others. */
-    @ParameterizedTest
-    @ValueSource(ints = {1, 100})
+    /** A reader with a smaller prefetch than the one before would return a part of its messages behind the others. */
+    @Test
     @Tag("release-large")
-    void each_reader_in_turn_has_the_same_prefetch(int concurrency) {
+    void no_reader_in_turn_has_a_smaller_prefetch_than_the_one_before() {
         registry.use(Transport.RABBITMQ);
-        registry.subscriber(queue -> queue.concurrency(concurrency), Moved.class);
+        var first = registry.subscriber(queue -> queue.concurrency(100), Moved.class);
 
-        registry.peer().publisher().publish(new Moved("ada", 1));
+        registry.peer()
+                .publisher()
+                .publishAll(IntStream.rangeClosed(1, 150)
+                        .mapToObj(number -> new Moved("ada", number))
+                        .toList());
 
+        registry.awaitInOrder(1, 150);
+        awaitPrefetch(64);
+        first.close();
+        registry.subscriber(queue -> queue.concurrency(1), Moved.class);
+        awaitPrefetch(64);
+    }
+
+    private void awaitPrefetch(int prefetch) {
         await().untilAsserted(() -> assertThat(RabbitNode.shared()
                         .ctl("list_consumers", "queue_name", "prefetch_count")
                         .lines())
-                .contains(registry.queue + "\t64"));
+                .contains(registry.queue + "\t" + prefetch));
     }
 }

@@ -172,7 +172,7 @@ final class Fetching {
         return true;
     }
 
-    /** A trial goes on without a break, whichever way it ends. */
+    /** A trial goes on without a break, whichever way it ends, unless its prefetch is too large for turns. */
     private boolean continuesAs(Reading wanted) {
         if (turn.takeMisfit()) return false;
         if (reading == wanted) return wanted != Reading.IN_TURN || handOver.phase() == Phase.IDLE || turn.readsAlone();
@@ -180,7 +180,8 @@ final class Fetching {
         if (wanted == Reading.IN_TURN
                 && turn.readsAlone()
                 && handOver instanceof SingleHandOver trial
-                && trial.phase() == Phase.CONSUMING) {
+                && trial.phase() == Phase.CONSUMING
+                && OrderedHandOver.canContinue(trial)) {
             var ordered = orderedHandOver();
             ordered.continueWith(trial);
             handOver = ordered;

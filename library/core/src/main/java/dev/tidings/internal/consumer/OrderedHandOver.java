@@ -74,6 +74,11 @@ final class OrderedHandOver implements HandOver {
         this.consumption = consumption;
     }
 
+    /** With a larger prefetch, it could give back more than the next reader takes at once. */
+    static boolean canContinue(SingleHandOver trial) {
+        return trial.prefetch() <= PREFETCH;
+    }
+
     /** Continues a running consumption, with its deliveries. */
     void continueWith(SingleHandOver trial) {
         trial.held().wayBack(held.wayBack());
