@@ -172,16 +172,16 @@ final class Fetching {
         return true;
     }
 
-    /** A trial goes on without a break, whichever way it ends, unless its prefetch is too large for turns. */
+    /** A trial goes on without a break, whichever way it ends. */
     private boolean continuesAs(Reading wanted) {
         if (turn.takeMisfit()) return false;
+        if (handOver instanceof OrderedHandOver ordered && ordered.mustShrink()) return false;
         if (reading == wanted) return wanted != Reading.IN_TURN || handOver.phase() == Phase.IDLE || turn.readsAlone();
         if (reading != Reading.ON_TRIAL) return false;
         if (wanted == Reading.IN_TURN
                 && turn.readsAlone()
                 && handOver instanceof SingleHandOver trial
-                && trial.phase() == Phase.CONSUMING
-                && OrderedHandOver.canContinue(trial)) {
+                && trial.phase() == Phase.CONSUMING) {
             var ordered = orderedHandOver();
             ordered.continueWith(trial);
             handOver = ordered;

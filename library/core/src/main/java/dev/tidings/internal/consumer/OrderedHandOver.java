@@ -26,6 +26,8 @@ final class OrderedHandOver implements HandOver {
     /** How long the deliveries may take to leave. A running handler can hold them up. */
     static final Duration LONGEST_RECALL = Duration.ofSeconds(30);
 
+    private static final Duration LONGEST_TOO_LARGE = Duration.ofMinutes(1);
+
     private final int prefetch;
     private final boolean canPostpone;
     private final Supplier<HeldDeliveries> holders;
@@ -33,6 +35,7 @@ final class OrderedHandOver implements HandOver {
     private HeldDeliveries held;
     private Broker.@Nullable Consumption consumption;
     private long recalledAt;
+    private @Nullable Long tooLargeSince;
 
     /**
      * @param canPostpone if false, deliveries wait here for a circuit breaker
@@ -72,17 +75,23 @@ final class OrderedHandOver implements HandOver {
     @Override
     public void began(Broker.Consumption consumption) {
         this.consumption = consumption;
+        tooLargeSince = null;
     }
 
-    /** With a larger prefetch, it could give back more than the next reader takes at once. */
-    static boolean canContinue(SingleHandOver trial) {
-        return trial.prefetch() <= PREFETCH;
+    /**
+     * Returns whether a continued consumption should end now. With a larger prefetch, it could give back more than the
+     * next reader takes at once. It waits for an idle moment, because returned messages cannot share a batch.
+     */
+    boolean mustShrink() {
+        if (consumption == null || tooLargeSince == null) return false;
+        return held.count() == 0 || environment.nanoTime() - tooLargeSince > LONGEST_TOO_LARGE.toNanos();
     }
 
     /** Continues a running consumption, with its deliveries. */
     void continueWith(SingleHandOver trial) {
         trial.held().wayBack(held.wayBack());
         held = trial.held();
+        if (trial.prefetch() > PREFETCH) tooLargeSince = environment.nanoTime();
         consumption = new Broker.Consumption() {
             @Override
             public void close() {
