@@ -121,7 +121,6 @@ class FirstUnlinkedEventsTest {
 
     /** A reader with a smaller prefetch than the one before would return a part of its messages behind the others. */
     @Test
-    @Tag("release-large")
     void no_reader_in_turn_has_a_smaller_prefetch_than_the_one_before() {
         registry.use(Transport.RABBITMQ);
         var first = registry.subscriber(queue -> queue.concurrency(100), Moved.class);
