@@ -3,6 +3,7 @@ package dev.tidings.postgres;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Backoff;
@@ -25,6 +26,7 @@ import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +96,22 @@ class CrashMatrixTest {
     @Test
     void a_failed_attempt_leaves_nothing_in_the_database() throws Exception {
         for (long number = 0; number < 100; number += 10) crashes.replay(number, CrashMatrixTest::failsOnce);
+    }
+
+    @Test
+    void no_simulated_time_passes_while_a_session_outside_the_schedule_holds_a_lock() throws Exception {
+        var waitsLong = "select from pg_locks where waitstart < clock_timestamp() - interval '300 ms'";
+        crashes.replay(0, CrashMatrixTest::failsOnce); // prepares the tables
+        try (var holder = pool.getConnection();
+                var statement = holder.createStatement()) {
+            statement.execute("select pg_advisory_lock(hashtext('tidings service'), hashtext('tidings'))");
+            var released = CompletableFuture.runAsync(() -> await().until(() ->
+                    statement.executeQuery(waitsLong).next() && statement.execute("select pg_advisory_unlock_all()")));
+
+            crashes.replay(0, CrashMatrixTest::failsOnce);
+
+            released.get();
+        }
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls from simulated threads to a real database. During a call, no other thread runs and no simulated time passes, so
- * that the schedule does not depend on the call's duration. Only a call that waits for another transaction's lock stays
+ * that the schedule does not depend on the call's duration. Only a call that waits for a lock of the same schedule stays
  * open while other threads run.
  *
  * <p>For the thread that runs the simulation, and for the simulated threads.

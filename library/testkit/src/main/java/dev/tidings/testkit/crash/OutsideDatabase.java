@@ -46,9 +46,14 @@ final class OutsideDatabase implements CrashDatabase {
         this.stores = stores;
         this.restoration = restoration;
         this.aside = Session.begin(dataSource);
-        this.outside = new Outside(aside::isBlocked);
+        this.outside = new Outside(this::isBlocked);
         this.seen = stores.apply(giving(new LinkedHashSet<>()));
         simulation.outside(outside::settle);
+    }
+
+    private boolean isBlocked(int session) throws SQLException {
+        var living = sessions.stream().filter(each -> !each.isTerminated()).mapToInt(Session::id);
+        return aside.isBlocked(session, living.toArray());
     }
 
     @Override

@@ -99,14 +99,26 @@ final class Session {
         told = null;
     }
 
-    boolean isBlocked(int other) throws SQLException {
-        try (var query = connection.prepareStatement("select cardinality(pg_blocking_pids(?)) > 0")) {
+    /**
+     * Returns whether a session waits for one of these. Any other blocker ends by itself, as a vacuum or a terminated
+     * session does. It counts only after a real minute, so that a schedule cannot hang for ever.
+     */
+    boolean isBlocked(int other, int[] living) throws SQLException {
+        try (var query = connection.prepareStatement("""
+            select pg_blocking_pids(?) && ? or exists (
+                       select from pg_locks where pid = ? and waitstart < pg_catalog.clock_timestamp() - interval '1 minute')""")) {
             query.setInt(1, other);
+            query.setObject(2, living);
+            query.setInt(3, other);
             try (var row = query.executeQuery()) {
                 row.next();
                 return row.getBoolean(1);
             }
         }
+    }
+
+    boolean isTerminated() {
+        return terminated;
     }
 
     /** Terminates another session, even during a statement. */
