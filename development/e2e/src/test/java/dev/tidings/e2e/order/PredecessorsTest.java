@@ -28,6 +28,8 @@ import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.testkit.rabbit.RabbitNode;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -254,14 +256,14 @@ class PredecessorsTest {
 
     private void sendWithLink(String id, int number, EventLink.Entry own, EventLink.Entry... earlier) {
         var body = """
-            {"specversion":"1.0","id":"%s","source":"urn:peer","type":"customer.moved","subject":"ada",
-             "data":{"customer":"ada","number":%d}}""".formatted(id, number);
+            {"specversion":"1.0","id":"%s","source":"urn:peer","type":"%s","subject":"ada",
+             "data":{"customer":"ada","number":%d}}""".formatted(id, own.routingKey(), number);
         var headers = Map.<String, Object>of(EventLink.HEADER, new EventLink("ada", own, List.of(earlier)).text());
         var properties =
                 new MessageProperties("application/cloudevents+json", null, id, null, null, null, null, null, headers);
         try (var peer = Transport.POSTGRES.connect(registry.pool, registry.name)) {
             peer.start();
-            var message = new OutgoingMessage(registry.name, "customer.moved", properties, body.getBytes(UTF_8));
+            var message = new OutgoingMessage(own.exchange(), own.routingKey(), properties, body.getBytes(UTF_8));
             await().until(() ->
                     peer.publish(message, null, true).toCompletableFuture().get() instanceof PublishOutcome.Confirmed);
         }
@@ -281,6 +283,38 @@ class PredecessorsTest {
         assertThat(registry.effects()).containsEntry("ada", List.of(2));
         subscriber.deadLetters().replay(UnhandledFilter.ALL, ReplayPace.DEFAULT);
         registry.awaitEffects(2);
+    }
+
+    /** A version that starts during the outage binds the broker, and cannot tell the old instances. */
+    @Test
+    void an_event_of_a_new_handler_is_parked_if_an_old_instance_has_passed_it_after_an_outage() throws Exception {
+        var old = registry.subscriber(UnaryOperator.identity(), Moved.class);
+        registry.awaitReaders(publisher, 1);
+        keepStoreSilent(Duration.ofSeconds(6));
+        long now = EventLink.stampOf(Instant.now());
+        var billed = new EventLink.Entry(now, "billed", registry.name + "-bills", "customer.billed");
+        sendWithLink("moved", 2, moved(now + 1, "moved"), billed);
+        registry.awaitEffects(1);
+        old.close();
+        registry.subscribers(1, Moved.class, Billed.class);
+
+        sendWithLink("billed", 1, billed);
+
+        await().until(() -> registry.count("{schema}.unhandled where reason = 'overtaken'") == 1);
+        assertThat(registry.effects()).containsEntry("ada", List.of(2));
+    }
+
+    /** Blocks the regular look of the instances. */
+    private void keepStoreSilent(Duration time) throws SQLException {
+        try (var connection = registry.pool.getConnection();
+                var statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute("lock " + registry.name + ".queue_turn");
+            var held = "select where clock_timestamp() > now() + interval '%d ms'";
+            await().until(() ->
+                    statement.executeQuery(held.formatted(time.toMillis())).next());
+            connection.rollback();
+        }
     }
 
     @Test

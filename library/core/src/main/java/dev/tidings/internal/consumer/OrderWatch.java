@@ -131,6 +131,10 @@ final class OrderWatch {
     void found(DueWork.Found work) {
         var before = found;
         found = work;
+        for (var each : queues) {
+            var predecessors = each.order.predecessors();
+            if (predecessors != null) predecessors.heardFromStore();
+        }
         boolean hasNewTurn = queues.stream()
                 .anyMatch(each -> work.inTurns().contains(each.consumer.queue())
                         ? each.turn.reading() == QueueTurn.Reading.SHARED

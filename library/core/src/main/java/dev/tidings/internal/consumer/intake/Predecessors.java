@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.intake;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.UnavailableException;
 import dev.tidings.internal.broker.Routing;
 import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.publish.TimeOrderedIds;
@@ -41,11 +42,15 @@ public final class Predecessors {
 
     private static final int MOST_ROUTES = 4_096;
 
+    /** Each refused note means that another event has moved a start. */
+    private static final int MOST_NOTES = 100;
+
     private final String queue;
     private final OrderRecords records;
     private final Routing routing;
     private final LinkedInbox inbox;
     private final OtherBindings others;
+    private final StoreNews news;
     private final Environment environment;
 
     /** The type of each own binding; empty for a pattern. */
@@ -93,6 +98,7 @@ public final class Predecessors {
             Environment environment) {
         this.inbox = inbox;
         this.others = new OtherBindings(environment);
+        this.news = new StoreNews(environment);
         this.environment = environment;
         this.queue = subscription.queue();
         this.records = records;
@@ -139,6 +145,11 @@ public final class Predecessors {
     /** @param cameAt the time of a delivery; null for a stored message, which can wait for the next regular look */
     void refreshUnlessFresh(@Nullable Long cameAt) throws SQLException {
         if (cameAt != null && cameAt - refreshedAt >= 0) refresh();
+    }
+
+    /** Reports that the store has told whether the starts have changed. */
+    public void heardFromStore() {
+        news.heard();
     }
 
     /** Returns whether the queue also waits for events that only another version handles. */
@@ -246,16 +257,19 @@ public final class Predecessors {
      */
     void notePassing(InboundMessage inbound, EventLink link, URI source) throws SQLException {
         if (inbound.isAfterAllEarlier()) return;
-        for (var now = known; now != null && passes(inbound, link); now = known) {
-            if (records.pass(eventOf(link, source), now.stored())) return;
+        for (int notes = 0; notes < MOST_NOTES; notes++) {
+            var now = known;
+            if (now == null || !passes(inbound, link) || records.pass(eventOf(link, source), now.stored())) return;
             refresh();
         }
+        throw new UnavailableException("other instances keep moving the start of " + queue);
     }
 
+    /** An event of a route without a start counts too, while this instance may have missed that start. */
     private boolean passes(InboundMessage inbound, EventLink link) {
         for (var entry : link.earlier()) {
             var start = startOf(entry);
-            if (start == null || entry.stamp() >= start.oldest()) continue;
+            if (start == null ? !news.mayBeMissed() : entry.stamp() >= start.oldest()) continue;
             var awaited = of(inbound, link);
             return awaited == null || awaited.entry().stamp() < entry.stamp();
         }
