@@ -310,9 +310,8 @@ class PredecessorsTest {
                 var statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute("lock " + registry.name + ".queue_turn");
-            var held = "select where clock_timestamp() > now() + interval '%d ms'";
-            await().until(() ->
-                    statement.executeQuery(held.formatted(time.toMillis())).next());
+            var held = "select where clock_timestamp() > now() + interval '%d ms'".formatted(time.toMillis());
+            await().until(() -> statement.executeQuery(held).next());
             connection.rollback();
         }
     }
