@@ -4,6 +4,7 @@ import dev.tidings.torture.bank.Bank;
 import dev.tidings.torture.bug.SeededBug;
 import dev.tidings.torture.fault.Fault;
 import dev.tidings.torture.fault.Faults;
+import dev.tidings.torture.ledger.Evidence;
 import dev.tidings.torture.ledger.Violation;
 import dev.tidings.torture.report.Findings;
 import dev.tidings.torture.report.Progress;
@@ -115,12 +116,20 @@ final class Hunt {
                 .filter(violation -> violation.check() != Violation.Check.HARNESS)
                 .toList();
         if (bug.isDeadly()) return ofLoops(violations);
-        // A rebalance can outlast the patience. So a loss on Kafka counts only if no message waits anywhere.
+        // A rebalance can outlast the patience. So a loss on Kafka counts only if no message is on its way.
         boolean mayBeLate = bug.transport() == Transport.KAFKA
-                && violations.stream().anyMatch(each -> each.check() == Violation.Check.LEFT_OVER);
+                && isUnderWay(findings.evidence().remains());
         return mayBeLate || violations.stream().anyMatch(each -> each.check().isFinal())
                 ? beyondDoubt(violations)
                 : violations;
+    }
+
+    /** The followers of a lost event wait for it. They cannot go on while nothing else is left. */
+    private static boolean isUnderWay(Evidence.Remains remains) {
+        return !remains.outbox().isEmpty()
+                || remains.queues().values().stream().anyMatch(messages -> messages > 0)
+                || remains.unhandled().stream()
+                        .anyMatch(row -> !List.of("BEHIND", "DISCARDED").contains(row.state()));
     }
 
     /** Keeps the violations that waiting cannot repair, because the run did not wait for the others. */
