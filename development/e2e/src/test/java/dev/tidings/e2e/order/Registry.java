@@ -16,17 +16,21 @@ import dev.tidings.e2e.change.Transport;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.testkit.Patience;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** Publishers and the instances of one subscriber, each service with a store of its own, and a ledger of the effects. */
 final class Registry implements AfterEachCallback {
@@ -98,10 +102,29 @@ final class Registry implements AfterEachCallback {
 
     /** Starts an instance whose subscription has the default settings, apart from these. */
     Tidings subscriber(UnaryOperator<Subscription> settings, Class<?>... types) {
+        return subscriber(builder("shipping").store(PostgresStore.of(pool, name)), settings, types);
+    }
+
+    /** Starts an instance that cannot reach its store while the flag is set. */
+    Tidings subscriberCutOff(AtomicBoolean isCutOff, Class<?>... types) {
+        var database = new DelegatingDataSource(pool) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                if (isCutOff.get()) throw new SQLException("down", "08001");
+                return super.getConnection();
+            }
+        };
+        return subscriber(
+                builder("shipping").failFast(false).store(PostgresStore.of(database, name)),
+                UnaryOperator.identity(),
+                types);
+    }
+
+    private Tidings subscriber(Tidings.Builder builder, UnaryOperator<Subscription> settings, Class<?>... types) {
         int instance = subscribers.incrementAndGet();
         var subscription = Subscription.of(queue);
         for (var type : types) subscription = subscription.on(type, (message, tx) -> apply(message, tx, instance));
-        return start(builder("shipping").store(PostgresStore.of(pool, name)).subscribe(settings.apply(subscription)));
+        return start(builder.subscribe(settings.apply(subscription)));
     }
 
     void subscribers(int count, Class<?>... types) {

@@ -45,12 +45,13 @@ final class FirstContact {
         return isDatabaseUp;
     }
 
-    void connect(Broker broker, Topology topology, ChangeWatch changes, Runnable announce) {
-        changes.start(isDatabaseUp, topology, announce, part -> connect(broker, part));
+    void connect(Broker broker, Topology topology, ChangeWatch changes) {
+        changes.start(isDatabaseUp, topology, part -> connect(broker, part));
     }
 
+    /** Returns whether the broker has answered. */
     @SuppressWarnings("FutureReturnValueIgnored") // the first future has the result
-    void connect(Broker broker, Topology topology) {
+    boolean connect(Broker broker, Topology topology) {
         broker.start();
         var declared = broker.declare(topology).toCompletableFuture();
         var settled = new CountDownLatch(1);
@@ -66,5 +67,6 @@ final class FirstContact {
             else if (e.getCause() instanceof RuntimeException failure) throw failure;
             else throw new IllegalStateException(e.getCause());
         }
+        return declared.isDone();
     }
 }

@@ -127,6 +127,7 @@ final class Housekeeping {
         return new ChangeWatch(
                 new OwnRecord(store.changes(), name, declared),
                 parts.exchanges(),
+                parts.consumers().announcer(),
                 new ChangeWatch.Parts(
                         broker,
                         parts.consumers().inlets(),

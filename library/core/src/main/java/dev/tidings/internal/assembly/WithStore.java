@@ -27,6 +27,7 @@ import dev.tidings.internal.saga.SagaEngine;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.transaction.UnitOfWork;
+import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,7 @@ final class WithStore extends Assembly {
                 new Housekeeping.Parts(relay, consumers, memory, exchanges, recurring, archiving, forwarders));
         this.acceptor = newAcceptor(subscriptions, consumers, housekeeping, forwarders);
 
-        var parts = new ArrayList<>(connecting(consumers, housekeeping));
+        var parts = new ArrayList<>(connecting(topologyOf(consumers), housekeeping));
         parts.add(Part.startedBy(forwarders::start).at(DISCONNECT, forwarders::close));
         if (sagas != null)
             parts.add(Part.startedBy(sagas::start)
@@ -110,15 +111,13 @@ final class WithStore extends Assembly {
     }
 
     /** Returns the parts that start first, up to the relay. */
-    private List<Part> connecting(Consumers consumers, Housekeeping housekeeping) {
-        var topology = topologyOf(consumers);
+    private List<Part> connecting(Topology topology, Housekeeping housekeeping) {
         return List.of(
                 Part.startedBy(() -> contact.verify(store, format)),
                 Part.startedBy(housekeeping::requireStableIds),
                 Part.startedBy(housekeeping::reportArchive),
                 Part.startedBy(housekeeping::readTopology),
-                Part.startedBy(() ->
-                                contact.connect(broker, topology, housekeeping.changes, consumers::announceBindings))
+                Part.startedBy(() -> contact.connect(broker, topology, housekeeping.changes))
                         .at(DISCONNECT, broker::close),
                 Part.startedBy(housekeeping::startTrends),
                 Part.startedBy(relay::start).at(STOP_PUBLISHING, () -> relay.close(RELAY_CLOSES_WITHIN)));

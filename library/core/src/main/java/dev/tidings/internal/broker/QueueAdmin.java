@@ -23,6 +23,12 @@ public interface QueueAdmin {
         return depthOf(queue);
     }
 
+    /** Needs no store. */
+    default boolean hasConsumers(String queue) {
+        var depth = depthOf(queue);
+        return depth != null && depth.consumers() > 0;
+    }
+
     /** Returns whether a queue has work or consumers, also one that only another program knows. */
     default boolean isInUse(String queue) {
         var depth = depthOf(queue);

@@ -2,6 +2,7 @@ package dev.tidings.internal.change;
 
 import static java.util.stream.Collectors.toSet;
 
+import dev.tidings.BrokerStatus;
 import dev.tidings.ConfigurationException;
 import dev.tidings.StoreException;
 import dev.tidings.Subscription;
@@ -10,6 +11,7 @@ import dev.tidings.Trouble;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
 import dev.tidings.internal.background.Housekeeper;
+import dev.tidings.internal.consumer.Announcer;
 import dev.tidings.internal.consumer.Inlet;
 import dev.tidings.internal.description.ServiceRecorder;
 import dev.tidings.internal.inbox.LinkedInbox;
@@ -27,7 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,7 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
     private final FormerQueues queues;
     private final ChangeTroubles troubles;
     private final Move move;
+    private final UnannouncedQueues unannounced;
     private Set<Route> unbound;
     private Topology topology = Topology.empty();
     private volatile boolean isCompared;
@@ -63,6 +65,13 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
     private boolean isBlind;
     private boolean canSkipLook;
     private long trustedFrom;
+
+    /** Starts the broker, and declares a topology. */
+    public interface Connect {
+
+        /** Returns whether the broker has answered in time. */
+        boolean with(Topology topology);
+    }
 
     /** @param inlets by queue */
     public record Parts(
@@ -73,13 +82,14 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
             Housekeeper housekeeper,
             Environment environment) {}
 
-    public ChangeWatch(OwnRecord own, AddedExchanges exchanges, Parts parts) {
+    public ChangeWatch(OwnRecord own, AddedExchanges exchanges, Announcer announcer, Parts parts) {
         this.exchanges = exchanges;
         this.own = own;
         this.parts = parts;
         this.queues = new FormerQueues(parts.broker(), parts.environment());
         this.troubles = new ChangeTroubles(queues);
         this.move = new Move(own, parts, queues);
+        this.unannounced = new UnannouncedQueues(announcer, parts.broker());
         this.unbound = routesWhere(
                 route -> !own.declared().queueOf(route).formerQueues().isEmpty() || exchanges.needsNote(route));
         this.trustedFrom = parts.environment().nanoTime();
@@ -88,18 +98,17 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
     /**
      * Compares, and then declares the topology that need not wait for a move. Call it before the consumers start.
      *
-     * @param announce runs after the comparison, before the broker gets a binding
-     * @param connect starts the broker, and declares a topology
      * @throws ConfigurationException if this version must not run; nothing has changed then
      */
-    public void start(boolean isDatabaseUp, Topology whole, Runnable announce, Consumer<Topology> connect) {
+    public void start(boolean isDatabaseUp, Topology whole, Connect connect) {
         topology = whole;
         parts.inlets().values().forEach(Inlet::hold);
+        unannounced.holdAll();
         try {
             if (isDatabaseUp) {
-                canSkipLook = compare(own.declared().queues().keySet(), () -> connect.accept(Topology.empty()))
+                canSkipLook = compare(own.declared().queues().keySet(), () -> connect.with(Topology.empty()))
                         .areNone();
-                announce.run();
+                unannounced.announce();
             } else {
                 distrust();
             }
@@ -109,13 +118,24 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
             goOnWithout(e);
         }
         hasStarted = true;
+        canSkipLook &= unannounced.areNone();
         try {
-            connect.accept(withoutUnbound());
+            if (connect.with(declarable()) && unannounced.releaseUnread()) connect.with(declarable());
+            unannounced.declared();
         } catch (RuntimeException e) {
             end();
             throw e;
         }
         openInlets();
+    }
+
+    private Topology declarable() {
+        return unannounced.leaveOutOf(withoutUnbound());
+    }
+
+    /** A refusal becomes a condition. */
+    private void declare() {
+        var unused = parts.broker().declare(declarable()).whenComplete((done, refusal) -> unannounced.declared());
     }
 
     private Topology withoutUnbound() {
@@ -236,10 +256,10 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
         isBlind = true;
         isCompared = true;
         own.holdNothing();
-        if (hasStarted && !unbound.isEmpty()) {
-            var unused = parts.broker().declare(topology);
-        }
+        boolean lacksParts = !unbound.isEmpty() || !unannounced.areNone();
         unbound = Set.of();
+        unannounced.releaseAll();
+        if (hasStarted && lacksParts) declare();
     }
 
     @Override
@@ -255,6 +275,8 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
         } catch (UnavailableException e) { // other parts report the outage
             log.debug("record of the service not read: {}", e.getMessage());
             distrust();
+            if (!(parts.broker().status() instanceof BrokerStatus.Disconnected) && unannounced.releaseUnread())
+                declare();
             return SOON;
         } catch (StoreException e) {
             goOnWithout(e);
@@ -273,9 +295,11 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
             unbound = Set.of();
             isDeclared = false;
         }
-        if (!isDeclared) {
-            var unused = parts.broker().declare(withoutUnbound()); // a refusal becomes a condition
+        if (!unannounced.areNone()) {
+            unannounced.announce();
+            isDeclared = false;
         }
+        if (!isDeclared) declare();
         openInlets();
         troubles.update(differences);
         boolean hasSwept = sweep(differences.past());

@@ -1,5 +1,7 @@
 package dev.tidings.internal.consumer;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.CircuitBreaker;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
@@ -234,9 +236,9 @@ public final class Consumers {
         return consumers.stream().map(QueueConsumer::state).toList();
     }
 
-    /** Tells the other instances of new bindings, and may wait for them. Call it before the broker gets the bindings. */
-    public void announceBindings() {
-        if (orders != null) orders.announce();
+    /** Only for consumers with a store. */
+    public Announcer announcer() {
+        return requireNonNull(orders);
     }
 
     /** Begins to fetch messages. Idempotent; does nothing after {@link #close}. */

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the store and the queues of one instance in step about their order: their starts, their turns, and the waits for
  * predecessors that do not come. An idle instance that takes no turns sends no statement for that. Thread-safe.
  */
-final class OrderWatch {
+final class OrderWatch implements Announcer {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
     private static final Duration EVERY = Duration.ofSeconds(1);
@@ -52,6 +52,7 @@ final class OrderWatch {
     private final CountDownLatch firstLook = new CountDownLatch(1);
     private volatile DueWork.Found found = new DueWork.Found(Set.of(), false, false, false);
     private volatile long judgedAt;
+    private volatile Set<String> unbound = Set.of();
 
     // For the task's thread.
     private long refreshedAt;
@@ -97,11 +98,22 @@ final class OrderWatch {
         }
     }
 
-    /**
-     * Call it before the broker gets the bindings. If one is new, it waits until the other instances of its queue know of
-     * it. Otherwise they would let events pass the first ones of that binding.
-     */
-    void announce() {
+    @Override
+    public Set<String> linkedQueues() {
+        return queues.stream()
+                .filter(each -> each.order.predecessors() != null)
+                .map(each -> each.consumer.queue())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public void awaitBindingsOf(Set<String> names) {
+        unbound = names;
+        task.wake();
+    }
+
+    @Override
+    public void announce() {
         try {
             boolean isNew = false;
             for (var each : queues) {
@@ -182,7 +194,7 @@ final class OrderWatch {
 
     private void begin() throws SQLException {
         for (var each : queues) {
-            if (each.hasBegun) continue;
+            if (each.hasBegun || unbound.contains(each.consumer.queue())) continue;
             var predecessors = each.order.predecessors();
             if (predecessors != null || each.order.isDefault())
                 store.order()
@@ -211,7 +223,7 @@ final class OrderWatch {
     private void forgetLeftOver() throws SQLException {
         for (var each : queues) {
             var predecessors = each.order.predecessors();
-            if (predecessors == null) continue;
+            if (predecessors == null || !each.hasBegun) continue;
             if (predecessors.hasOtherBindings()) predecessors.refresh();
             if (!predecessors.hasLeftOver()) continue;
             store.order().begin(each.consumer.queue(), predecessors.bindings(), null);

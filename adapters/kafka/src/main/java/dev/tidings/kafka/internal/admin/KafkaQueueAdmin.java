@@ -61,6 +61,16 @@ public final class KafkaQueueAdmin implements QueueAdmin {
         }
     }
 
+    /** Asks only the group, because the registry may be in the store. */
+    @Override
+    public boolean hasConsumers(String queue) {
+        try {
+            return lags.membersOf(queue) > 0;
+        } catch (KafkaException e) {
+            throw failure("read the group " + queue, "Read on the group " + queue, e);
+        }
+    }
+
     /** The registry lacks the groups of other programs. */
     @Override
     public boolean isInUse(String queue) {

@@ -7,14 +7,13 @@ import java.time.Duration;
 /** Knows whether this instance may have missed a new binding of another version. Thread-safe. */
 final class StoreNews {
 
-    private static final Duration OUTAGE = Duration.ofSeconds(5);
-
-    /** A version that has started during an outage could not announce its bindings. It needs this time to reconnect. */
+    /** A version that starts during an outage binds a queue without an announcement, if nobody reads it. It needs this time to reconnect. */
     private static final Duration AFTER_OUTAGE = Duration.ofMinutes(1);
 
     private final Environment environment;
     private volatile long heardAt;
     private volatile long doubtsUntil;
+    private boolean hasHeard;
 
     StoreNews(Environment environment) {
         this.environment = environment;
@@ -25,12 +24,17 @@ final class StoreNews {
     /** Reports an answer to the regular look at the store. For one thread. */
     void heard() {
         long now = environment.nanoTime();
-        if (now - heardAt > OUTAGE.toNanos()) doubtsUntil = now + AFTER_OUTAGE.toNanos();
+        if (hasHeard && isLate(now)) doubtsUntil = now + AFTER_OUTAGE.toNanos();
         heardAt = now;
+        hasHeard = true;
     }
 
     boolean mayBeMissed() {
         long now = environment.nanoTime();
-        return now - heardAt > DueWatch.TRUSTED_FOR.toNanos() || now - doubtsUntil < 0;
+        return isLate(now) || now - doubtsUntil < 0;
+    }
+
+    private boolean isLate(long now) {
+        return now - heardAt > DueWatch.TRUSTED_FOR.toNanos();
     }
 }

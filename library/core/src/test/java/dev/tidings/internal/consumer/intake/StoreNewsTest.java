@@ -24,20 +24,19 @@ class StoreNewsTest {
     }
 
     @Test
-    void a_late_answer_ends_the_doubt() {
+    void there_is_no_doubt_until_an_answer_is_late() {
+        now = now.plusSeconds(30); // a slow start
         hearFor(10);
         assertThat(news.mayBeMissed()).isFalse();
 
         now = now.plusSeconds(3);
         assertThat(news.mayBeMissed()).isTrue();
-
-        news.heard();
-        assertThat(news.mayBeMissed()).isFalse();
     }
 
     @Test
     void the_doubt_outlasts_an_outage_by_a_minute() {
-        now = now.plusSeconds(30);
+        hearFor(1);
+        now = now.plusSeconds(2);
 
         hearFor(59);
         assertThat(news.mayBeMissed()).isTrue();
