@@ -23,7 +23,7 @@ public interface QueueAdmin {
         return depthOf(queue);
     }
 
-    /** Needs no store. */
+    /** Returns whether anybody reads a queue. It also answers while the store is away. */
     default boolean hasConsumers(String queue) {
         var depth = depthOf(queue);
         return depth != null && depth.consumers() > 0;

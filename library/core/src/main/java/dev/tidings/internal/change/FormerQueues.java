@@ -41,8 +41,7 @@ final class FormerQueues {
     }
 
     boolean hasConsumers(String queue) {
-        var depth = admin().depthOf(queue);
-        return depth != null && depth.consumers() > 0;
+        return admin().hasConsumers(queue);
     }
 
     /** A missing queue is empty. Throws if the broker does not tell. */

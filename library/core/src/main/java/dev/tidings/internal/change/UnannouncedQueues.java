@@ -44,7 +44,6 @@ final class UnannouncedQueues {
 
     /** Lets the queues go that nobody reads, so that they collect their events. Returns whether there were any. */
     boolean releaseUnread() {
-
         var left = new HashSet<>(queues);
         boolean hadAny = left.removeIf(this::isUnread);
         queues = Set.copyOf(left);
