@@ -26,22 +26,21 @@ create table archive (
     -- Null if it is not kept.
     body           bytea,
     headers        json,
-    PRIMARY KEY (created_at, lane, id)
+    PRIMARY KEY (sent_at, lane, id)
 ) with (
-    autovacuum_vacuum_scale_factor = 0.05
+    autovacuum_vacuum_scale_factor = 0.05,
+    autovacuum_vacuum_cost_delay = 0
 );
 
 -- Tells whether the service knows a message that a subscriber has handled.
 CREATE INDEX archive_message ON archive (message_id);
 
--- The instances that have the setting.
-create table archive_instance (
-    -- Its name in outbox_relay.
-    instance text not null,
-    -- By queue: neither the broker nor this instance holds a message from before this time.
-    passed   jsonb not null,
-    seen_at  timestamptz not null default now(),
-    PRIMARY KEY (instance)
+-- The erased persons whose archived bodies are still to be blanked.
+create table archive_erasure (
+    subject    text not null,
+    erased_at  timestamptz not null default clock_timestamp(),
+    done_until timestamptz not null default '-infinity'::timestamptz,
+    PRIMARY KEY (subject)
 );
 
 -- The messages that a queue has got, and that their publisher has lost.
@@ -55,43 +54,17 @@ create table archive_loss (
     PRIMARY KEY (queue, source)
 );
 
--- The types that go to programs which no audit sees, as a person has said.
-create table archive_outside (
-    type text not null,
-    PRIMARY KEY (type)
-);
-
--- The brokers and the databases on which instances with an archive have run.
-create table archive_place (
-    -- broker or database. A restore always gives a database another name here, and so does a restart.
-    kind    text not null,
-    -- Two brokers with different names differ. Equal names prove nothing without an equal address.
-    name    text not null,
-    address text not null,
-    since   timestamptz not null default now(),
-    seen_at timestamptz not null default now(),
-    PRIMARY KEY (kind, name, address)
-);
-
--- The queues of these instances, for the audit and the repair.
-create table archive_queue (
-    queue            text not null,
-    -- INBOX: it detects duplicates. RECEIPTS: a saga notes its messages in the inbox. NONE: the inbox proves nothing.
-    evidence         text not null,
-    ordering         text not null,
-    takes_lists      boolean not null,
-    -- The earliest time in archive_instance, and when it last rose.
-    passed           timestamptz not null default '-infinity'::timestamptz,
-    moved_at         timestamptz not null default now(),
-    -- Before this time, the evidence was NONE.
-    proves_since     timestamptz not null default '-infinity'::timestamptz,
-    -- A repair holds the timers of the queue's saga, so that no timeout overtakes a repaired reply.
-    holds_saga       text,
-    holds_saga_until timestamptz,
-    -- The counts of the last audit, by publisher.
-    missing          jsonb not null default '{}'::jsonb,
-    bound_since      timestamptz,
-    PRIMARY KEY (queue)
+-- The highest position from which each binding of a queue has asked. A lower one shows that its database has gone back.
+create table archive_reader (
+    queue    text not null,
+    exchange text not null,
+    pattern  text not null,
+    reached  timestamptz not null,
+    PRIMARY KEY (queue, exchange, pattern)
+) with (
+    fillfactor = 50,
+    autovacuum_vacuum_scale_factor = 0,
+    autovacuum_vacuum_threshold = 500
 );
 
 -- The switch. It is in the database, so the messages of all instances and releases are archived.
@@ -100,189 +73,245 @@ create table archive_state (
     retention      interval not null,
     without_bodies text[] not null,
     sources        text[] not null,
-    -- The archive has each message that left in these times. They end by themselves unless an instance renews them.
-    archived       tstzmultirange not null,
-    -- In these times, all running instances had stable ids.
-    stable         tstzmultirange not null,
+    id             uuid not null default gen_random_uuid(),
+    since          timestamptz not null default now(),
+    most_bytes     bigint not null default '2147483648'::bigint,
     PRIMARY KEY (singleton),
     CHECK (singleton)
 );
 
--- Ends the time of stable ids when an instance without the setting starts, also one of an earlier release.
-create function archive_check_instance()
-    returns trigger
-    language plpgsql
-    set search_path = tidings
-as $$
-begin
-    update archive_state set stable = stable - multirange(tstzrange(now(), null))
-     where upper_inf(stable) and not exists (select from archive_instance where instance = new.owner);
-    return null;
-end $$;
+-- The size of the archive, in steps. The last step ends at the position up to which no message can appear any more.
+create table archive_step (
+    until timestamptz not null,
+    bytes bigint not null,
+    PRIMARY KEY (until)
+) with (
+    autovacuum_vacuum_scale_factor = 0,
+    autovacuum_vacuum_threshold = 500
+);
 
--- Copies deleted rows of the outbox, whoever deletes them.
+-- The types that the archive has had.
+create table archive_type (
+    exchange     text not null,
+    -- Empty unless the exchange is.
+    queue        text not null,
+    type         text not null,
+    first        timestamptz not null,
+    -- The position of its last deleted message; 1970-01-01 if the type is older than the archive.
+    lost_until   timestamptz,
+    -- Whether preview 6 has kept some of its events, because no queue took them.
+    has_unrouted boolean not null default false,
+    PRIMARY KEY (exchange, queue, type)
+);
+
+-- Copies deleted rows of the outbox. Only those that Tidings has sent are promised, and keep their bodies.
 create function archive_copy()
     returns trigger
     language plpgsql
     set search_path = tidings set jit = off
 as $$
 declare
-    bodiless constant text[] := (select without_bodies from archive_state where archived @> clock_timestamp());
+    bodiless constant text[] := coalesce((select without_bodies from archive_state), '{}');
+    is_sent constant boolean := current_setting('tidings.sent', true) is not distinct from 'on';
 begin
-    if bodiless is not null then
-        insert into archive
-        select created_at, lane, id, clock_timestamp(), given_up_at is null, subject, must_route, exchange, routing_key,
-               message_id, source, type, time, media_type, correlation_id, traceparent, tracestate,
-               case when given_up_at is null and type <> all(bodiless) then body end, headers
-          from deleted_rows
-            on conflict do nothing;
-    end if;
+    perform archive_enter();
+    insert into archive
+    select created_at, lane, id, clock_timestamp(), is_sent, subject, must_route, exchange, routing_key,
+           message_id, source, type, time, media_type, correlation_id, traceparent, tracestate,
+           case when is_sent and type <> all(bodiless) then body end, headers
+      from deleted_rows order by lane, id
+        on conflict do nothing;
     return null;
 end $$;
 
--- A queue that continues the work of a removed binding must have got what that one should have got.
-create function archive_inherit()
-    returns trigger
+-- Registers a transaction that adds messages. Its lock holds the time, so no list passes a message that commits late.
+create function archive_enter()
+    returns void
     language plpgsql
     set search_path = tidings
 as $$
 begin
-    update service_binding b set expected = b.expected + old.expected
-     where (b.type, b.exchange, b.routing_key) = (old.type, old.exchange, old.routing_key) and not b.is_leaving
-       and exists (select from service_link l
-                    where (l.queue, l.former) in ((b.queue, old.queue), (old.queue, b.queue))
-                      and l.type in (old.type, 'part of ' || old.type));
-    return null;
+    perform pg_advisory_xact_lock_shared(
+        'archive'::regclass::oid::int, (floor(extract(epoch from clock_timestamp())) - 1700000000)::int);
 end $$;
 
--- Follows archive_report, and stores where the instance runs. The broker is null while it is unknown.
-create function archive_locate(broker text, broker_address text, queues jsonb)
-    returns void
-    language plpgsql
-    set search_path = tidings set jit = off set lock_timeout = 5s
-as $$
-begin
-    perform pg_advisory_xact_lock(hashtext('tidings service'), hashtext(current_schema()));
-    delete from archive_place where seen_at < now() - interval '400 days';
-    insert into archive_place as p (kind, name, address)
-    select 'database', concat_ws('/', extract(epoch from pg_postmaster_start_time()), oid, 'archive_place'::regclass::oid), ''
-      from pg_database where datname = current_database()
-    union all
-    select 'broker', broker, broker_address where broker is not null
-        on conflict (kind, name, address) do update set seen_at = now();
-    update archive_queue a
-       set bound_since = case when not q.binds then 'infinity' when a.bound_since is null then '-infinity' else now() end
-      from jsonb_to_recordset(queues) q (queue text, binds boolean)
-     where a.queue = q.queue and q.binds is not null
-       and (a.bound_since is null or q.binds = (a.bound_since = 'infinity'));
-end $$;
-
--- Keeps the archive on, and stores the state of an instance's queues. Returns whether all instances have stable ids.
-create function archive_report(me text, my_source text, keep interval, bodiless text[], queues jsonb)
+-- Blanks the plain bodies of erased persons in a part of the archive. Returns whether a further part follows.
+create function archive_erase()
     returns boolean
     language plpgsql
-    set search_path = tidings set jit = off set lock_timeout = 5s
+    set search_path = tidings set jit = off
 as $$
 declare
-    -- Whole hours, so that the row which each deletion reads seldom changes.
-    kept constant tstzmultirange :=
-        multirange(tstzrange(date_trunc('hour', now() - keep, 'UTC'), date_trunc('hour', now() + keep, 'UTC')));
-    from_now constant tstzmultirange := multirange(tstzrange(now(), null));
-    is_stable boolean;
+    persons text[];
+    after timestamptz;
+    until timestamptz;
+    unsent text[];
 begin
-    perform set_config('idle_in_transaction_session_timeout', '4s', true);
-    perform pg_advisory_xact_lock(hashtext('tidings service'), hashtext(current_schema()));
-    delete from archive_instance where seen_at < now() - interval '1 day';
-    insert into archive_instance (instance, passed)
-    select me, coalesce(jsonb_object_agg(q.queue, coalesce(now() - q.behind_ms * interval '1 ms', '-infinity')), '{}')
-      from jsonb_to_recordset(queues) q (queue text, behind_ms bigint)
-        on conflict (instance) do update set passed = excluded.passed, seen_at = now();
-
-    is_stable := not exists (select from outbox_relay r
-                              where r.expires_at > now() and r.owner not in (select instance from archive_instance));
-    insert into archive_state as s
-    select true, keep, bodiless, case when my_source = any(o.sources) then o.sources else o.sources || my_source end,
-           (coalesce(o.archived, '{}') + from_now) * kept,
-           case when is_stable then coalesce(o.stable, '{}') + from_now else coalesce(o.stable, '{}') - from_now end
-      from (select) one left join archive_state o on true
-        on conflict (singleton) do update
-       set retention = excluded.retention, without_bodies = excluded.without_bodies, sources = excluded.sources,
-           archived = excluded.archived, stable = excluded.stable
-     where s is distinct from excluded;
-
-    insert into archive_queue as a (queue, evidence, ordering, takes_lists)
-    select queue, evidence, ordering, takes_lists from jsonb_populate_recordset(null::archive_queue, queues)
-        on conflict (queue) do update
-       set evidence = excluded.evidence, ordering = excluded.ordering, takes_lists = excluded.takes_lists,
-           -- An instance with the earlier code may run until its next report is due.
-           proves_since = case when a.evidence = 'NONE' then now() + interval '10 seconds' else a.proves_since end
-     where (a.evidence, a.ordering, a.takes_lists) <> (excluded.evidence, excluded.ordering, excluded.takes_lists);
-
-    update service_binding b
-       set expected = case when q.evidence = 'NONE' then '{}' else b.expected + from_now end
-      from jsonb_to_recordset(queues) q (queue text, evidence text, is_bound boolean), service_declaration d
-     where b.queue = q.queue and q.is_bound and upper_inf(b.expected) = (q.evidence = 'NONE')
-       and d.instance = me and concat_ws(' ', b.queue, b.type, b.exchange, b.routing_key) = any(d.bindings);
-
-    -- A consumer that does not report may hold any message.
-    update archive_queue a set passed = i.passed, moved_at = now()
-      from jsonb_to_recordset(queues) q (queue text, consumers int),
-           lateral (select min((i.passed ->> q.queue)::timestamptz) as passed, count(i.passed -> q.queue) as instances
-                      from archive_instance i where i.seen_at > now() - interval '30 seconds') i
-     where a.queue = q.queue and is_stable and i.passed > a.passed and q.consumers <= i.instances;
-    return is_stable;
+    select array_agg(e.subject), min(e.done_until) into persons, after
+      from (select * from archive_erasure order by done_until desc limit 1000 for update skip locked) e;
+    if persons is null then
+        return false;
+    end if;
+    unsent := array(select o.subject from outbox o join archive_erasure e using (subject) where o.created_at <= e.erased_at);
+    until := (select a.sent_at from archive a where a.sent_at > after order by a.sent_at offset 50000 limit 1);
+    update archive a set body = null from archive_erasure e
+     where a.sent_at > after and a.sent_at <= coalesce(until, 'infinity') and a.subject = e.subject and e.subject = any(persons)
+       and a.created_at <= e.erased_at and position('tidings:personal:'::bytea in a.body) = 0;
+    -- A message that bypasses the outbox is archived a moment later.
+    delete from archive_erasure e
+     where until is null and e.subject = any(persons) and e.subject <> all(unsent) and e.erased_at < now() - interval '1 minute';
+    update archive_erasure e set done_until = coalesce(until, now() - interval '1 minute') where e.subject = any(persons);
+    return until is not null;
 end $$;
 
--- Ends the holds of finished repairs, and deletes some old messages. Turns the archive off if no instance has had the
--- setting for ten minutes. Returns the number of deleted messages; null if there is no archive.
-create function archive_upkeep()
-    returns integer
+-- Reads a page of the archive, and returns its promised messages of one exchange, or those that go straight to a queue.
+-- A linked event counts as created at its stamp, which has the order of the commits.
+-- Each row tells how far the page has read. A page without such messages gives one row without a message.
+create function archive_list(of_queue text, of_exchange text, after timestamptz, until timestamptz, page_rows integer)
+    returns TABLE(reached timestamptz, sent_at timestamptz, lane smallint, id bigint, created_at timestamptz,
+        routing_key text, must_route boolean, source text, message_id text, type text, "time" timestamptz,
+        bytes integer, subject text, is_linked boolean)
+    language plpgsql stable
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+#variable_conflict use_column
+declare
+    last constant timestamptz := coalesce(
+        (select a.sent_at from archive a where a.sent_at > after and a.sent_at <= until order by a.sent_at offset page_rows - 1 limit 1), until);
+begin
+    return query
+    select last, a.sent_at, a.lane, a.id, coalesce(timestamptz 'epoch' + l.stamp * interval '1 microsecond', a.created_at),
+           a.routing_key, a.must_route, a.source, a.message_id, a.type, a.time,
+           coalesce(octet_length(a.body), -1),
+           a.subject, l.stamp is not null
+      from (select) one
+      left join archive a on a.sent_at > after and a.sent_at <= last and a.is_promised and a.exchange = of_exchange
+                         and (of_exchange <> '' or a.routing_key = of_queue)
+     cross join lateral (select split_part(a.headers ->> 'tidings-link', ' ', 2) offset 0) w (word)
+     cross join lateral (select case when w.word ~ '^[0-9]{16}$' then w.word::bigint end) l (stamp)
+     order by a.sent_at, a.lane, a.id;
+end $$;
+
+-- Raises the highest positions of a queue, and returns those from before.
+create function archive_note(of_queue text, of_exchange text, patterns text[], positions timestamptz[])
+    returns TABLE(pattern text, reached timestamptz)
     language plpgsql
-    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set jit = off set lock_timeout = 5s
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+#variable_conflict use_column
+begin
+    perform set_config('synchronous_commit', 'off', true);
+    return query select r.pattern, r.reached from archive_reader r where r.queue = of_queue and r.exchange = of_exchange;
+    insert into archive_reader as r select of_queue, of_exchange, p.* from unnest(patterns, positions) p order by 3
+        on conflict (queue, exchange, pattern) do update set reached = excluded.reached where r.reached < excluded.reached;
+end $$;
+
+-- Stores the settings. For the first running instance, it also seals and keeps the archive, and returns what it has.
+create function archive_report(me text, my_source text, keep interval, size bigint, bodiless text[], settles interval)
+    returns jsonb
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set jit = off set lock_timeout = 5s
 as $$
 declare
-    cutoff constant timestamptz := (select date_trunc('hour', now() - retention, 'UTC') from archive_state);
-    deleted int;
-    dead record;
+    sealed timestamptz;
+    is_busy boolean;
 begin
-    if cutoff is null then
+    perform set_config('idle_in_transaction_session_timeout', '4s', true);
+    -- Each deletion from the outbox reads this row, so it must seldom change.
+    if not exists (select from archive_state s
+                    where s.singleton and (s.retention, s.most_bytes, s.without_bodies) = (keep, size, bodiless) and my_source = any(s.sources)) then
+        insert into archive_state as s (retention, most_bytes, without_bodies, sources) values (keep, size, bodiless, array[my_source])
+            on conflict (singleton) do update
+           set retention = keep, most_bytes = size, without_bodies = bodiless, sources = array_remove(s.sources, my_source) || my_source;
+    end if;
+    if exists (select from outbox_relay r where r.expires_at > now() and r.owner < me) then
         return null;
     end if;
-    perform set_config('idle_in_transaction_session_timeout', '4s', true);
-    delete from archive
-     where ctid = any(array(select ctid from archive where created_at < cutoff and sent_at < cutoff
-                             order by created_at limit 1000 for update skip locked));
-    get diagnostics deleted = row_count;
+    perform pg_advisory_xact_lock(hashtext('tidings archive'), hashtext(current_schema()));
+    sealed := archive_seal(settles);
+    is_busy := archive_upkeep();
+    return (select jsonb_build_object(
+                'id', s.id, 'publishers', s.sources, 'now', clock_timestamp(), 'until', sealed, 'isBusy', is_busy,
+                'types', array(select jsonb_build_object('exchange', t.exchange, 'queue', t.queue, 'type', t.type, 'first', t.first,
+                                                         'lostUntil', t.lost_until, 'hasUnrouted', t.has_unrouted) from archive_type t),
+                'readers', array(select distinct jsonb_build_object('exchange', r.exchange, 'queue', r.queue) from archive_reader r
+                                  where r.reached > now() - keep))
+              from archive_state s where s.singleton);
+end $$;
 
-    -- On a queue without order, repaired messages take turns, but wait for no dead letter.
-    for dead in
-        select u.id, u.queue, u.subject
-          from archive_queue a join unhandled u on u.queue = a.queue and u.blocks and u.state = 'DEAD'
-         where a.ordering <> 'BLOCK' and u.publisher = ''
-           and exists (select from unhandled n
-                        where n.queue = u.queue and n.subject = u.subject and n.state = 'BEHIND' and n.reason = 'repaired')
-         limit 500
-    loop
-        if try_lock_subject(dead.queue, dead.subject) then
-            update unhandled set blocks = false where id = dead.id and state = 'DEAD';
-            perform unhandled_next(dead.queue, dead.subject, 0);
-        end if;
-    end loop;
-
-    perform pg_advisory_xact_lock(hashtext('tidings service'), hashtext(current_schema()));
-    -- The last seconds are for the answers to repeated commands.
-    update archive_queue a set holds_saga_until = now() + interval '10 seconds'
-     where a.holds_saga_until = 'infinity'
-       and not exists (select from unhandled u where u.queue = a.queue and u.state = 'RETRY' and u.reason = 'repaired');
-    delete from archive_queue where queue not in (select queue from service_queue) and moved_at < now() - interval '1 minute';
-
-    if not exists (select from archive_instance where seen_at > now() - interval '10 minutes') then
-        update archive_state set archived = archived * multirange(tstzrange(cutoff, now()));
-        update service_binding set expected = expected * multirange(tstzrange(null, now())) where upper_inf(expected);
-        -- Their progress would keep the inbox from forgetting.
-        delete from inbox_consumer where consumer in (select queue from archive_queue where evidence = 'RECEIPTS');
-        delete from archive_queue;
-        delete from archive_state where not exists (select from archive);
+-- Takes the messages that are old enough, and below each open transaction, into the steps and the types. Returns the
+-- position up to which no message can appear any more.
+create function archive_seal(settles interval)
+    returns timestamptz
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+declare
+    last constant archive_step := (select s from archive_step s order by s.until desc limit 1);
+    after constant timestamptz := coalesce(last.until, '-infinity');
+    sealed timestamptz := clock_timestamp() - settles;
+    added bigint;
+begin
+    sealed := least(sealed, (select to_timestamp(min(l.objid::bigint) + 1700000000) - interval '1 microsecond' from pg_locks l
+                              where l.locktype = 'advisory' and l.objsubid = 2 and l.classid = 'archive'::regclass::oid
+                                and l.database = (select d.oid from pg_database d where d.datname = current_database())));
+    sealed := least(sealed, (select a.sent_at from archive a where a.sent_at > after order by a.sent_at offset 300000 limit 1));
+    if sealed <= after then
+        return sealed;
     end if;
-    return deleted;
+    with new as materialized (
+        select a.exchange, case when a.exchange = '' and a.must_route then a.routing_key else '' end as queue, a.type,
+               min(a.sent_at) filter (where a.is_promised) as first, sum(coalesce(pg_column_size(body), 0) + coalesce(pg_column_size(headers), 0) + 400) as bytes
+          from archive a where a.sent_at > after and a.sent_at <= sealed group by 1, 2, 3),
+    typed as (
+        insert into archive_type (exchange, queue, type, first)
+        select n.exchange, n.queue, n.type, n.first from new n where n.first is not null and n.exchange || n.queue <> ''
+            on conflict do nothing)
+    select coalesce(sum(n.bytes), 0) into added from new n;
+    if last.bytes < 4194304 and date_trunc('hour', last.until, 'UTC') = date_trunc('hour', sealed, 'UTC') then
+        update archive_step s set until = sealed, bytes = s.bytes + added where s.until = last.until;
+    else
+        insert into archive_step values (sealed, added);
+    end if;
+    return sealed;
+end $$;
+
+-- Deletes some messages that are too old, or beyond the size. Returns whether more are due. Indexes, free space in the
+-- pages and deleted rows need the last third of the size.
+create function archive_upkeep()
+    returns boolean
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off set lock_timeout = 5s
+as $$
+declare
+    state constant archive_state := (select s from archive_state s where s.singleton);
+    sealed timestamptz;
+    cutoff timestamptz;
+    deleted int;
+begin
+    perform set_config('idle_in_transaction_session_timeout', '4s', true);
+    perform pg_advisory_xact_lock(hashtext('tidings archive'), hashtext(current_schema()));
+    select max(s.until), max(s.until) filter (where s.total > state.most_bytes / 3 * 2) into sealed, cutoff
+      from (select t.until, sum(t.bytes) over (order by t.until desc) as total from archive_step t) s;
+    cutoff := least(coalesce(sealed, '-infinity'), greatest(cutoff, date_trunc('hour', now() - state.retention, 'UTC')));
+    with gone as (
+        delete from archive a
+         where a.ctid = any(array(select o.ctid from archive o where o.sent_at <= cutoff order by o.sent_at limit 2000 for update skip locked))
+        returning a.exchange, case when a.exchange = '' then a.routing_key else '' end as queue, a.type, a.sent_at),
+    lost as (
+        update archive_type t set lost_until = greatest(t.lost_until, g.until)
+          from (select exchange, queue, type, max(sent_at) as until from gone group by 1, 2, 3) g
+         where (t.exchange, t.queue, t.type) = (g.exchange, g.queue, g.type))
+    select count(*) into deleted from gone;
+    if deleted = 2000 then
+        return true;
+    end if;
+    delete from archive_step s where s.until <= cutoff and s.until < sealed;
+    update archive_step s set bytes = 0 where s.until = cutoff and s.bytes > 0;
+    delete from archive_reader r where r.reached < now() - interval '400 days';
+    return archive_erase();
 end $$;

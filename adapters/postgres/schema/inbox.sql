@@ -14,6 +14,9 @@ create table inbox (
     PRIMARY KEY (consumer, source, id, "time")
 ) partition by RANGE ("time");
 
+-- Finds the messages of one piece of work. A long mark names a run that may be a second one.
+CREATE INDEX inbox_run ON ONLY inbox (consumer, (length(run) > 28), "left"(run, 18)) WHERE run IS NOT NULL;
+
 -- The newest message time that each consumer has reached. The slowest consumer decides which messages can be forgotten.
 create table inbox_consumer (
     consumer   text not null,

@@ -27,6 +27,8 @@ as $$
 declare
     event_id constant text := gen_random_uuid();
 begin
+    insert into archive_erasure (subject) values (of_person)
+        on conflict (subject) do update set erased_at = excluded.erased_at, done_until = excluded.done_until;
     delete from personal_key k where k.person = of_person;
     if not found then
         return false;

@@ -1,6 +1,25 @@
 -- Retries, dead letters, pauses and the order of queues.
 -- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
+-- What each queue is owed, and its cursors into the archives of its publishers.
+create table queue_cursor (
+    queue            text not null,
+    -- Random. A write counts only if the revision is still the one that it has read.
+    revision         bigint not null,
+    state            jsonb not null,
+    -- The bindings that were removed since the last write: exchange and routing key, with a space between them.
+    unbound          text[] not null default '{}'::text[],
+    -- These three follow from the state.
+    missing          bigint not null,
+    saga             text,
+    holds_saga_until timestamptz not null,
+    PRIMARY KEY (queue)
+) with (
+    fillfactor = 50,
+    autovacuum_vacuum_scale_factor = 0,
+    autovacuum_vacuum_threshold = 500
+);
+
 -- Instances that have held a delivery for long. It may be a predecessor, so its followers go on waiting.
 create table queue_holder (
     queue      text not null,
@@ -23,6 +42,18 @@ create table queue_passed (
 
 -- Finds old rows to delete.
 CREATE INDEX queue_passed_on ON queue_passed (passed_on);
+
+-- How far each instance has read its queues. It renews its row every ten seconds.
+create table queue_progress (
+    instance text not null,
+    queues   jsonb not null,
+    seen_at  timestamptz not null default clock_timestamp(),
+    PRIMARY KEY (instance)
+) with (
+    fillfactor = 50,
+    autovacuum_vacuum_scale_factor = 0,
+    autovacuum_vacuum_threshold = 500
+);
 
 -- Since when a queue gets the events of a binding. It waits for no earlier predecessor. Both values are stamps.
 create table queue_start (
@@ -154,6 +185,10 @@ CREATE INDEX unhandled_failed_again ON unhandled (replay)
 -- Finds recent failures, to retry them at once.
 CREATE INDEX unhandled_failed ON unhandled (queue, last_failure, id) WHERE state = 'RETRY'::text;
 
+-- Finds the messages that healing has fetched, and that have not failed.
+CREATE INDEX unhandled_is_fetched ON unhandled (queue, state)
+        WHERE reason IS NULL AND (properties #> '{headers,tidings-fetched}'::text[]) IS NOT NULL;
+
 -- Finds events whose predecessor is overdue.
 CREATE INDEX unhandled_waits_until ON unhandled (queue, waits_until)
         WHERE state = 'BEHIND'::text AND waits_until IS NOT NULL;
@@ -266,6 +301,36 @@ begin
     return deleted;
 end $$;
 
+-- Stores how far an instance has read its queues, unless it is null. Returns the cursors and the reports of all.
+create function queue_report(me text, progress jsonb)
+    returns jsonb
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set jit = off
+as $$
+begin
+    if me is not null then
+        perform set_config('synchronous_commit', 'off', true);
+        insert into queue_progress (instance, queues) values (me, progress)
+            on conflict (instance) do update set queues = excluded.queues, seen_at = excluded.seen_at;
+        delete from queue_progress where instance = any(array(
+            select p.instance from queue_progress p where p.seen_at < now() - interval '5 minutes' for update skip locked));
+    end if;
+    return jsonb_build_object(
+        'now', clock_timestamp(), 'server', queue_server(),
+        'queues', array(select to_jsonb(c) from queue_cursor c order by c.queue),
+        'reports', array(select jsonb_build_object('instance', p.instance, 'at', p.seen_at, 'queues', p.queues) from queue_progress p));
+end $$;
+
+-- Names this database on this server. It changes with each restart, failover and restore.
+create function queue_server()
+    returns text
+    language sql stable
+    set search_path = tidings
+as $$
+    select concat_ws('/', extract(epoch from pg_postmaster_start_time()), oid, 'queue_cursor'::regclass::oid)
+      from pg_database where datname = current_database()
+$$;
+
 -- Adds what an instance has seen on its queues, and takes, renews or releases their turns. Returns their states.
 create function queue_take_turns(me text, transport text, wishes jsonb, lease_ms bigint)
     returns TABLE(queue text, unproven text[], is_needed boolean, is_held boolean, has_lapsed boolean,
@@ -316,6 +381,24 @@ begin
         return query select turn.queue, turn.unproven, turn.needed_until > by_now, turn.holders -> transport ->> 'instance' is not distinct from me,
                             turn.lapsed_at > by_now - interval '5 minutes', turn.shared_until > by_now - interval '1 minute';
     end loop;
+end $$;
+
+-- Tells the cursors of a queue that a binding is gone. Messages that go straight to the queue end with its last binding.
+create function queue_unbound()
+    returns trigger
+    language plpgsql
+    set search_path = tidings
+as $$
+declare
+    is_last constant boolean := not exists (select from service_binding b where b.queue = old.queue);
+begin
+    update queue_cursor c
+       set revision = 1 + (random() * 2 ^ 52)::bigint, missing = case when is_last then 0 else c.missing end,
+           unbound = c.unbound || (old.exchange || ' ' || old.routing_key) || case when is_last then array[' '] end
+     where c.queue = old.queue
+       and (is_last or old.exchange <> '' and not exists (
+               select from service_binding b where (b.queue, b.exchange, b.routing_key) = (old.queue, old.exchange, old.routing_key)));
+    return null;
 end $$;
 
 -- Returns the bindings of a queue that running instances declare. A role may lack the rights on that record.
@@ -480,6 +563,28 @@ begin
                                  where u.queue = q and u.state = 'BEHIND' order by u.subject, u.publisher limit 1) is not null);
 end $$;
 
+-- Ends the waits of less than a minute, for the events of some publishers that are older than a stamp.
+create function unhandled_end_short_waits(of_queue text, publishers text[], below bigint)
+    returns void
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+declare
+    soon constant timestamptz := clock_timestamp() + interval '1 minute';
+    subjects text[];
+begin
+    with ended as (
+        update unhandled u set waits_until = null
+         where u.id = any(array(select w.id from unhandled w
+                                 where w.queue = of_queue and w.state = 'BEHIND' and w.waits_until < soon
+                                   and w.waits_until < w.came_at + interval '1 minute' and w.publisher = any(publishers) and w.stamp < below
+                                 order by w.waits_until limit 5000 for update skip locked))
+        returning u.subject)
+    select array_agg(distinct e.subject) into subjects from ended e;
+    perform unhandled_wake(of_queue, subjects);
+end $$;
+
 -- Stores the failure of a claimed message. Returns false if the claim is not valid any more.
 create function unhandled_fail(new_state text, delay_ms bigint, attempts_begun integer, attempts_ended integer,
         why text, told text, class text, trace text, awaits_version boolean, failed bigint, token bigint)
@@ -497,6 +602,46 @@ begin
            reason = why, detail = told, exception = class, stack = trace
      where u.id = failed and u.claim = token;
     return found;
+end $$;
+
+-- Follows the insert of fetched events. A follower that was parked for want of one of them waits for it again.
+create function unhandled_fetched(of_queue text, subjects text[])
+    returns void
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+declare
+    of_subject text;
+begin
+    foreach of_subject in array subjects loop
+        update unhandled u
+           set state = 'BEHIND', leads = false, attempts = 0, ended = 0, claim = u.claim + 1, reason = null, detail = null,
+               first_failure = null, last_failure = null
+         where u.queue = of_queue and u.subject = of_subject and u.blocks and u.state <> 'DISCARDED'
+           and u.state || ' ' || u.reason = 'DEAD predecessor-missing'
+           and (select true from unhandled p where p.queue = of_queue and p.source = u.source and p.message_id = u.predecessor_id);
+        perform unhandled_next(of_queue, of_subject, 0);
+    end loop;
+end $$;
+
+-- Counts the fetched messages of a queue that have not failed, up to a limit. Returns 0 if none of them can run.
+create function unhandled_fetched_backlog(of_queue text, row_limit integer)
+    returns integer
+    language plpgsql stable
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+begin
+    if (select u.state from unhandled u
+         where u.queue = of_queue and u.state >= 'RETRY' and u.reason is null and u.properties #> '{headers,tidings-fetched}' is not null
+         order by u.state limit 1) is null then
+        return 0;
+    end if;
+    return (select count(*) from (
+                select from unhandled u
+                 where u.queue = of_queue and u.reason is null and u.properties #> '{headers,tidings-fetched}' is not null
+                 order by u.state limit row_limit) f);
 end $$;
 
 -- Returns the first of the messages that hold up a publisher's subject.

@@ -24,11 +24,10 @@ create table service_binding (
     is_leaving   boolean not null default false,
     is_copied    boolean not null default false,
     recorded_at  timestamptz not null default clock_timestamp(),
-    expected     tstzmultirange not null default '{}'::tstzmultirange,
     PRIMARY KEY (source, queue, type, exchange, routing_key)
 );
 
-CREATE TRIGGER archive_inherit AFTER DELETE ON service_binding FOR EACH ROW WHEN (NOT isempty(old.expected)) EXECUTE FUNCTION archive_inherit();
+CREATE TRIGGER queue_unbound AFTER DELETE ON service_binding FOR EACH ROW EXECUTE FUNCTION queue_unbound();
 
 -- Notes on this service's queues: their added exchanges (ADR 41), and on Kafka their bindings and positions (ADR 42).
 create table service_broker_note (
@@ -140,20 +139,6 @@ create table service_saga_step (
     is_conditional boolean not null,
     seen_at        timestamptz not null default clock_timestamp(),
     PRIMARY KEY (saga, version, "position")
-);
-
--- The queues and exchanges that the broker has had for this service.
-create table service_topology (
-    -- queue, exchange or marker. A marker is an exchange that shows whether the broker has kept its data.
-    kind       text not null,
-    name       text not null,
-    transport  text not null,
-    seen_at    timestamptz not null,
-    -- Set if the broker has lost it: when it was last seen before, and when it was back. A person clears them.
-    -- A marker has only the second: the time at which an instance has missed it, until one declares it again.
-    lost_since timestamptz,
-    lost_until timestamptz,
-    PRIMARY KEY (kind, name, transport)
 );
 
 -- The sums of all instances for one queue in one bucket of time. Without a row, the figures are unknown.

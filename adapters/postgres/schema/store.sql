@@ -37,7 +37,7 @@ end $$;
 create function store_last_migration()
     returns integer
     language sql immutable
-as $$select 36$$;
+as $$select 37$$;
 
 -- Raises each sequence that is behind its table, and returns the names of these sequences. It never lowers one.
 --
@@ -123,8 +123,7 @@ begin
             execute format('select exists (select from %I.queue where name = any($1))', queue_schema) into is_there using own;
         end if;
         -- Queues with the same names stay behind when a service changes to those of another database.
-        select t.name into last_used from service_topology t
-         where t.kind = 'broker' and t.transport = 'postgresql' order by t.seen_at desc limit 1;
+        select n.value into last_used from service_broker_note n where n.key = 'location';
         if is_there and last_used is not null then
             select last_used = concat_ws('/', 'postgresql ' || system_identifier, d.oid, queue_schema) into is_there
               from pg_control_system(), pg_database d where d.datname = current_database();

@@ -1,11 +1,11 @@
 @import dev.tidings.console.audit.AuditPage
 @import dev.tidings.console.web.*
-@import dev.tidings.operations.audit.QueueCount
+@import dev.tidings.operations.audit.LostChanges
 @import java.util.List
 @param View view
 @param String title
 @param String hint
-@param List<QueueCount.Named> messages
+@param List<LostChanges.Named> messages
 @param long count
 @if(count > 0)
   @template.ui.card(title = title, hint = hint, content = @`

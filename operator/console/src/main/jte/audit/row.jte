@@ -1,26 +1,23 @@
 @import dev.tidings.console.web.*
 @import dev.tidings.operations.audit.*
 @param View view
-@param QueueCount count
+@param QueueAudit audit
 <tr>
   <th scope="row">
-    <a href="${view.link("flow/queue", "service", count.service(), "queue", count.queue())}">${count.queue()}</a>
-    <span class="sub">${view.nameOf(count.service())}</span>
-    @if(count.lostCount() + count.differingCount() > 0)<span class="sub">@template.ui.badge(tone = Tone.ERROR, text = Formats.number(count.lostCount() + count.differingCount()) + " lost or changed by the publisher")</span>@endif
-    @for(var doubt : count.remarks())<span class="sub">${doubt}</span>@endfor
+    <a href="${view.link("flow/queue", "service", audit.service(), "queue", audit.queue())}">${audit.queue()}</a>
+    <span class="sub">${view.nameOf(audit.service())}</span>
+    @if(audit.changed() > 0)<span class="sub">@template.ui.badge(tone = Tone.ERROR, text = Formats.number(audit.changed()) + " lost or changed by the publisher")</span>@endif
+    @for(var remark : audit.remarks())<span class="sub">${remark}</span>@endfor
   </th>
-  @for(var column : Fate.Column.values())
-    !{long number = count.of(column);}
-    <td class="number ${number == 0 ? "zero muted" : ""}">
-      @if(number > 0 && (column == Fate.Column.MISSING || column == Fate.Column.UNKNOWN))
-        @template.ui.badge(tone = column == Fate.Column.MISSING ? Tone.ERROR : Tone.WARNING, text = Formats.number(number))
-      @else${Formats.number(number)}@endif
-    </td>
-  @endfor
+  <td>${audit.state().word()}</td>
+  <td>@if(audit.completeUntil() != null)@template.ui.time(view = view, at = audit.completeUntil())@endif</td>
+  <td class="number ${audit.missing() == 0 ? "zero muted" : ""}">
+    @if(audit.missing() > 0)@template.ui.badge(tone = Tone.ERROR, text = Formats.number(audit.missing()))@else 0@endif
+  </td>
   @if(view.mayOperate())
-    <td class="end">@template.ui.form(view = view, action = "audit/repair/plan", content = @`
-      @template.ui.hidden(name = "service", value = count.service())@template.ui.hidden(name = "queue", value = count.queue())
-      <button class="button small ${count.mayNeedRepair() ? "primary" : "quiet"}" aria-label="Plan a repair of ${count.queue()}">Plan a repair</button>
-    `)</td>
+    <td class="end">
+      @if(audit.missing() > 0)<a class="button small primary" aria-label="Plan a repair of ${audit.queue()}" href="${view.link("audit/repair", "service", audit.service(), "queue", audit.queue())}">Plan a repair</a>@endif
+      @if(audit.state() != QueueAudit.State.NOT_HEALED)<a class="button small quiet" aria-label="Seek in ${audit.queue()}" href="${view.link("audit/seek", "service", audit.service(), "queue", audit.queue())}">Seek</a>@endif
+    </td>
   @endif
 </tr>

@@ -13,7 +13,7 @@
     lead = focus == null ? "Who publishes what to whom, and where it piles up." : "Its own queues, and the queues that get its messages.",
     parent = focus == null ? "" : "All services", parentHref = "flow",
     badges = focus == null || model.publishers().isEmpty() ? null : @`<span id="schema" class="muted">Schema <code>${focus.substring(focus.indexOf('.') + 1)}</code></span>`,
-    actions = @`@template.sample.age(view = view, sample = sample)<a class="button" href="${view.link("flow/unrouted", "service", focus)}">Unrouted events</a><a class="button" href="${view.link("flow/leftovers", "service", focus)}">Leftovers</a>`)
+    actions = @`@template.sample.age(view = view, sample = sample)<a class="button" href="${view.link("flow/leftovers", "service", focus)}">Leftovers</a>`)
   @template.ui.outages(view = view, outages = sample.outages())
   @if(focus != null && model.publishers().isEmpty())
     @template.sample.nothing(sample = sample, title = "No service " + view.nameOf(focus), content = @`No database that answers has this service. <a href="flow">See all services.</a>`)

@@ -59,6 +59,15 @@ public sealed interface Message<T> permits CloudEvent {
      */
     Map<String, Object> headers();
 
+    /**
+     * Returns whether the handler is known to have run for this message before: its database was restored, or a person has
+     * asked for that with {@code tidings subscriptions seek --again}. The handler can then skip a mail. False proves
+     * nothing: a retry and a failover also run a handler again.
+     */
+    default boolean runsAgain() {
+        return "again".equals(headers().get("tidings-fetched"));
+    }
+
     /** Returns the data: a record of the application, or an object of an {@link EventClass}. */
     T data();
 

@@ -324,6 +324,12 @@ public interface Subscription {
      */
     Subscription shared();
 
+    /**
+     * Gives up the messages that the broker drops, as for a queue with a deliberate time to live. By default, a queue
+     * fetches them from the archives of their publishers.
+     */
+    Subscription withoutHealing();
+
     /** Wraps the handlers that were added so far, for frameworks that bind a context to the thread. */
     Subscription around(UnaryOperator<MessageHandler<?>> wrapping);
 

@@ -326,7 +326,8 @@ public final class Tidings implements AutoCloseable {
         private RelaySettings relay = RelaySettings.DEFAULT;
         private Duration inboxRetention = Duration.ofDays(7);
         private @Nullable Duration retention;
-        private @Nullable ArchiveSettings archive;
+        private ArchiveSettings archive = ArchiveSettings.DEFAULT;
+        private boolean heals = true;
         private Limits limits = Limits.DEFAULT;
         private Environment environment = Environment.system();
         private Duration startTimeout = Duration.ofSeconds(5);
@@ -554,26 +555,34 @@ public final class Tidings implements AutoCloseable {
         }
 
         /**
-         * Keeps each sent message for this time, and turns stable ids on. {@code tidings audit} and
-         * {@code tidings repair} need it in publishers and subscribers, from before a loss. Default: off. Needs a store.
-         *
-         * <p>With stable ids, work that runs again after a lost commit publishes, schedules and appends the same ids, and
-         * starts the same saga. An id follows from the cause, the type, the subject and the number of earlier such
-         * messages. This covers handlers, participants, local steps and projections. Ids stay random in broadcasts, in
-         * lists, with {@link Subscription#atLeastOnce()}, and in a transaction that the handler begins or joins itself.
-         *
-         * <p>The stable id of a scheduled message, of a message from a projection or a saga's step, and of all that
-         * they cause is no UUIDv7. The {@linkplain #retention retention} keeps the key and the answers of a saga that begins with such an
-         * id. Lists sort a saga by the time in its start event's id, and as the oldest if there is none.
+         * Keeps each sent message for this time, however much disk space that takes. Subscribers fetch from this archive
+         * what the broker has lost. Default: seven days, and at most 2 GiB. Needs a store.
          *
          * <p>{@link Tidings#publisher()} archives a moment after the confirm, so a crash can leave its last messages out.
-         * The archive turns off when all instances have run without this setting for ten minutes.
          *
          * @param retention 1 to 365 days
-         * @param withoutBodies names of types of which only the attributes are kept. They are audited, but not repaired
+         * @param withoutBodies as for {@link #archiveWithoutBodies}
          */
         public Builder archive(Duration retention, String... withoutBodies) {
-            this.archive = new ArchiveSettings(retention, List.of(withoutBodies));
+            this.archive = archive.keeping(retention);
+            return withoutBodies.length == 0 ? this : archiveWithoutBodies(withoutBodies);
+        }
+
+        /**
+         * Names types of which the archive keeps only the attributes. If the broker loses such a message, its subscribers
+         * get a dead letter without a body. Needs a store.
+         */
+        public Builder archiveWithoutBodies(String... types) {
+            this.archive = archive.withoutBodiesOf(List.of(types));
+            return this;
+        }
+
+        /**
+         * Lets this service neither ask for lost messages nor answer such asks, for a broker that does not allow that.
+         * What the broker loses stays lost, for this service and for its subscribers.
+         */
+        public Builder withoutHealing() {
+            this.heals = false;
             return this;
         }
 
@@ -644,8 +653,7 @@ public final class Tidings implements AutoCloseable {
             var settings = new Blueprint.Settings(
                     relay,
                     inboxRetention,
-                    retention,
-                    archive,
+                    retention, archive, heals,
                     limits,
                     masterKeys,
                     startTimeout,

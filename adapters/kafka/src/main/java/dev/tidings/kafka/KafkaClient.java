@@ -15,6 +15,7 @@ import dev.tidings.kafka.internal.admin.GroupMembers;
 import dev.tidings.kafka.internal.admin.KafkaQueueAdmin;
 import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.cluster.Cluster;
+import dev.tidings.kafka.internal.cluster.KafkaSideChannel;
 import dev.tidings.kafka.internal.cluster.Lags;
 import dev.tidings.kafka.internal.cluster.Publishing;
 import dev.tidings.kafka.internal.cluster.Supervisor;
@@ -84,9 +85,7 @@ final class KafkaClient implements Broker, HostedService.Host, KafkaOperations.S
                 new Prefetches(),
                 new Turns(),
                 LocalDelivery.NEVER,
-                cluster.keyTypes(),
-                this,
-                null);
+                cluster.keyTypes(), this, new KafkaSideChannel(cluster), supervisor.created());
     }
 
     @Override

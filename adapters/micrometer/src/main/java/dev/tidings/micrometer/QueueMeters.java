@@ -48,6 +48,7 @@ final class QueueMeters {
             "kept-answer",
             "too-old-to-deduplicate",
             "predecessor-missing",
+            "body-gone",
             "order-unknown",
             "overtaken",
             "its-process-died",

@@ -5,7 +5,7 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.broker.BrokerNotes;
-import dev.tidings.internal.broker.TopologyRecords;
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.store.Announcements;
 import dev.tidings.internal.store.Answers;
@@ -25,7 +25,6 @@ import dev.tidings.internal.store.ProjectionLog;
 import dev.tidings.internal.store.Recurrences;
 import dev.tidings.internal.store.Retention;
 import dev.tidings.internal.store.Returns;
-import dev.tidings.internal.store.RouteRecords;
 import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.internal.store.Schedule;
@@ -41,6 +40,7 @@ import dev.tidings.postgres.internal.eventstore.PostgresPersonalKeys;
 import dev.tidings.postgres.internal.eventstore.PostgresProjectionLog;
 import dev.tidings.postgres.internal.eventstore.PostgresProjections;
 import dev.tidings.postgres.internal.inbox.PostgresAnswers;
+import dev.tidings.postgres.internal.inbox.PostgresCursors;
 import dev.tidings.postgres.internal.inbox.PostgresDeadLetters;
 import dev.tidings.postgres.internal.inbox.PostgresFollowers;
 import dev.tidings.postgres.internal.inbox.PostgresHistory;
@@ -64,7 +64,6 @@ import dev.tidings.postgres.internal.outbox.PostgresOutbox;
 import dev.tidings.postgres.internal.outbox.PostgresOutboxRecords;
 import dev.tidings.postgres.internal.outbox.PostgresOutboxView;
 import dev.tidings.postgres.internal.outbox.PostgresRecurrences;
-import dev.tidings.postgres.internal.outbox.PostgresRoutes;
 import dev.tidings.postgres.internal.outbox.PostgresSchedule;
 import dev.tidings.postgres.internal.outbox.PostgresSignal;
 import dev.tidings.postgres.internal.retention.PostgresRetention;
@@ -76,7 +75,6 @@ import dev.tidings.postgres.internal.service.PostgresAnnouncements;
 import dev.tidings.postgres.internal.service.PostgresBrokerNotes;
 import dev.tidings.postgres.internal.service.PostgresChanges;
 import dev.tidings.postgres.internal.service.PostgresServiceRecords;
-import dev.tidings.postgres.internal.service.PostgresTopology;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.Transactions;
@@ -299,13 +297,8 @@ final class PostgresParts implements StoreParts {
     }
 
     @Override
-    public TopologyRecords topology() {
-        return new PostgresTopology(database, schema);
-    }
-
-    @Override
-    public RouteRecords routes() {
-        return new PostgresRoutes(database, schema);
+    public CursorRecords cursors() {
+        return new PostgresCursors(database, schema);
     }
 
     @Override

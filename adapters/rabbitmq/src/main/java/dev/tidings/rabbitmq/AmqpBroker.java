@@ -5,9 +5,9 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.internal.background.AllSteps;
+import dev.tidings.internal.broker.CreatedQueues;
 import dev.tidings.internal.broker.DeclaredTypes;
 import dev.tidings.internal.broker.HostedService;
-import dev.tidings.internal.broker.KnownTopology;
 import dev.tidings.internal.broker.LocalDelivery;
 import dev.tidings.internal.broker.PrefetchWindow;
 import dev.tidings.internal.broker.Prefetches;
@@ -40,7 +40,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +51,7 @@ final class AmqpBroker implements Broker {
     /** How long {@link #close()} waits for confirms. Remaining publishes are then unknown. */
     private static final Duration OPEN_CONFIRMS = Duration.ofSeconds(3);
 
-    /** A paused queue has no consumer, and RabbitMQ 3 may not tell one if its queue is replaced at once. */
+    /** RabbitMQ 3 may not tell a consumer if its queue is replaced at once. */
     private static final long LOOKS_FOR_QUEUES_EVERY = Duration.ofSeconds(30).toNanos();
 
     private final Conditions conditions = new Conditions();
@@ -61,7 +60,7 @@ final class AmqpBroker implements Broker {
     private final Prefetches prefetches = new Prefetches();
     private final Turns turns = new Turns();
     private final TopologyMode mode;
-    private final KnownTopology known = new KnownTopology(Environment.system(), this::isRead);
+    private final CreatedQueues created = new CreatedQueues();
     private final ExistingParts existing;
     private final @Nullable Integer priority;
     private final ConnectionSupervisor publishing;
@@ -82,7 +81,7 @@ final class AmqpBroker implements Broker {
         this.existing = existing;
         this.priority = priority;
         this.publishingSide = new PublishingSide(
-                new DeclaredTopology(topology, existing, conditions, turnToDeclare, known, turns),
+                new DeclaredTopology(topology, existing, conditions, turnToDeclare, created, turns),
                 limits,
                 this::publishingStatus,
                 this::publishingEnded,
@@ -92,7 +91,7 @@ final class AmqpBroker implements Broker {
         this.publishing = new ConnectionSupervisor("publishing", connector, publishingSide, conditions, environment);
         this.consuming = new ConnectionSupervisor(
                 "consuming", connectors.apply("consuming"), consumingSide, conditions, environment);
-        var routing = new Bindings(this::connection, connector.vhost(), topology, existing);
+        var routing = new Bindings(topology, existing);
         var queues = new RabbitQueueAdmin(
                 this::connection, topology, existing, List.of(publishingSide.topology(), consumingSide.topology));
         this.admin = new BrokerAdmin(
@@ -104,8 +103,7 @@ final class AmqpBroker implements Broker {
                 turns,
                 LocalDelivery.NEVER,
                 DeclaredTypes.IGNORED,
-                HostedService.Host.INDIFFERENT,
-                known);
+                HostedService.Host.INDIFFERENT, new RabbitSideChannel(publishing::connection, topology), created);
     }
 
     private BrokerStatus publishingStatus() {
@@ -172,11 +170,6 @@ final class AmqpBroker implements Broker {
         consumingSide.startIfWanted();
         consuming.nudge();
         return new Reading(consumer);
-    }
-
-    /** The broker tells only a consumer that its queue is deleted. A paused queue has none. */
-    private boolean isRead(String queue) {
-        return consumingSide.readers.stream().anyMatch(each -> each.queue().equals(queue));
     }
 
     private final class Reading implements Consumption {
@@ -249,7 +242,7 @@ final class AmqpBroker implements Broker {
         if (closed) return new BrokerStatus.Stopped();
         if (!consumingSide.readers.isEmpty() && consuming.status() instanceof BrokerStatus.Disconnected down)
             return down;
-        return known.shown(publishing.status());
+        return publishing.status();
     }
 
     @Override
@@ -259,7 +252,7 @@ final class AmqpBroker implements Broker {
 
     @Override
     public boolean takesMessages() {
-        return !closed && publishing.status() instanceof BrokerStatus.Connected && !known.isHolding();
+        return !closed && publishing.status() instanceof BrokerStatus.Connected ;
     }
 
     @Override
@@ -283,7 +276,7 @@ final class AmqpBroker implements Broker {
         private long lookedAt = System.nanoTime();
 
         ConsumingSide(TopologyMode mode) {
-            this.topology = new DeclaredTopology(mode, existing, conditions, turnToDeclare, known, turns);
+            this.topology = new DeclaredTopology(mode, existing, conditions, turnToDeclare, created, turns);
         }
 
         @Override
@@ -300,8 +293,7 @@ final class AmqpBroker implements Broker {
         public void mend(Connection connection) throws IOException, TimeoutException {
             if (System.nanoTime() - lookedAt >= LOOKS_FOR_QUEUES_EVERY) {
                 lookedAt = System.nanoTime();
-                var replaced = topology.replacedQueues(connection);
-                for (var reader : readers) if (replaced.contains(reader.queue())) reader.reopen();
+                for (var reader : readers) reader.reopenIfForgotten(connection);
             }
             for (var reader : readers) if (reader.hasLostChannel()) topology.forget(reader.queue()); // perhaps deleted
             topology.declareOn(connection);
@@ -332,22 +324,10 @@ final class AmqpBroker implements Broker {
         }
     }
 
-    /** AMQP tells neither an id of the cluster nor the bindings of a queue. */
+    /** AMQP does not tell the bindings of a queue. */
     private record Bindings(
-            Supplier<Optional<Connection>> connection, String vhost, TopologyMode mode, ExistingParts existing)
+            TopologyMode mode, ExistingParts existing)
             implements Routing {
-
-        /** Two clusters may have one name, and the nodes of one cluster may tell different names. */
-        @Override
-        public @Nullable Identity identity() {
-            return connection
-                    .get()
-                    .map(open -> new Identity(
-                            "rabbitmq " + vhost,
-                            open.getServerProperties().getOrDefault("cluster_name", "") + " "
-                                    + open.getAddress().getHostAddress() + ":" + open.getPort()))
-                    .orElse(null);
-        }
 
         @Override
         public boolean binds(String queue) {

@@ -7,14 +7,12 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.ConfigurationException;
 import dev.tidings.TopologyConflictException;
-import dev.tidings.internal.broker.KnownTopology;
+import dev.tidings.internal.broker.CreatedQueues;
 import dev.tidings.internal.broker.Removal;
 import dev.tidings.internal.broker.Turns;
-import dev.tidings.spi.Environment;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +45,7 @@ final class DeclaredTopology {
     private final TopologyMode mode;
     private final ExistingParts existing;
     private final Conditions conditions;
-    private final LostParts lostParts;
+    private final CreatedQueues created;
     private final Turns turns;
     private final Map<Topology, CompletableFuture<Void>> requests = new LinkedHashMap<>(); // guarded by this
     private final Map<TopologyPart, Place> places = new LinkedHashMap<>(); // guarded by this
@@ -58,7 +56,7 @@ final class DeclaredTopology {
 
     /** @param turn one permit, which the connections of a client share */
     DeclaredTopology(TopologyMode mode, ExistingParts existing, Conditions conditions, Semaphore turn) {
-        this(mode, existing, conditions, turn, new KnownTopology(Environment.system()), new Turns());
+        this(mode, existing, conditions, turn, new CreatedQueues(), new Turns());
     }
 
     DeclaredTopology(
@@ -66,10 +64,10 @@ final class DeclaredTopology {
             ExistingParts existing,
             Conditions conditions,
             Semaphore turn,
-            KnownTopology known,
+            CreatedQueues created,
             Turns turns) {
         this.turns = turns;
-        this.lostParts = new LostParts(known, mode);
+        this.created = created;
         this.turn = turn;
         this.mode = mode;
         this.existing = existing;
@@ -81,10 +79,6 @@ final class DeclaredTopology {
         private boolean inPlace;
         private boolean isUnchecked; // logged once
         private @Nullable ConfigurationException refused; // in the last attempt
-    }
-
-    LostParts lostParts() {
-        return lostParts;
     }
 
     synchronized CompletableFuture<Void> add(Topology topology) {
@@ -149,26 +143,6 @@ final class DeclaredTopology {
         });
     }
 
-    /** Returns the queues that somebody has replaced since their declaration, and marks them as missing. */
-    List<String> replacedQueues(Connection connection) throws IOException, TimeoutException {
-        var replaced = new ArrayList<String>();
-        for (var part : inPlace()) {
-            if (!awaitTurn()) break;
-            try {
-                if (isWanted(part) && lostParts.isReplaced(connection, part))
-                    replaced.add(LostParts.partOf(part).name());
-            } finally {
-                turn.release();
-            }
-        }
-        replaced.forEach(this::forget);
-        return replaced;
-    }
-
-    private synchronized List<TopologyPart> inPlace() {
-        return places.keySet().stream().filter(part -> placeOf(part).inPlace).toList();
-    }
-
     /** @throws IOException if the connection fails, but not if the broker refuses a part */
     void declareOn(Connection connection) throws IOException, TimeoutException {
         boolean hasTurn = true;
@@ -196,16 +170,15 @@ final class DeclaredTopology {
     }
 
     private void declareOn(Connection connection, TopologyPart part) throws IOException, TimeoutException {
-        lostParts.tellIfUnmarked(part);
         if (mode == TopologyMode.OFF) {
             inPlace(part);
             return;
         }
-        lostParts.lookFor(connection, part);
+        if (mode == TopologyMode.DECLARE && part instanceof TopologyPart.Queue queue && isMissing(connection, queue))
+            created.add(queue.name());
         try {
             if (mode == TopologyMode.VERIFY || !(part instanceof TopologyPart.Queue queue)) ask(connection, part);
             else if (!queue.declareOrAccept(connection) && queue.ordered()) turns.require(queue.name());
-            lostParts.found(connection, part);
             inPlace(part);
         } catch (IOException | ShutdownSignalException e) {
             var refusal = Refusal.of(e);
@@ -213,6 +186,19 @@ final class DeclaredTopology {
             if (refusal != null && onlyVerified && refusal.code() == AMQP.ACCESS_REFUSED) unchecked(part, refusal);
             else if (refusal != null) refused(part, refusal, e);
             if (refusal == null || !connection.isOpen()) throw e;
+        }
+    }
+
+    /** A declaration does not tell whether it has created its queue. */
+    private static boolean isMissing(Connection connection, TopologyPart.Queue queue) throws IOException, TimeoutException {
+        if (queue.name().endsWith(".dlq")) return false;
+        try (var channel = Channels.open(connection)) {
+            queue.verify(channel);
+            return false;
+        } catch (IOException | ShutdownSignalException e) {
+            var refusal = Refusal.of(e);
+            if (refusal == null || !connection.isOpen()) throw e;
+            return refusal.code() == AMQP.NOT_FOUND && !RabbitQueueAdmin.isOutage(refusal);
         }
     }
 

@@ -96,8 +96,6 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
         var current = channel;
         if (current == null || !(status.get() instanceof BrokerStatus.Connected))
             return notSent("not connected to the broker");
-        var outage = topology.lostParts().known().outage();
-        if (outage != null) return notSent(outage);
         var misfit = Properties.misfit(message, current.frameMax());
         if (misfit != null) return CompletableFuture.completedStage(new PublishOutcome.Refused(misfit));
         try {
@@ -127,7 +125,6 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
         try {
             // Somebody may have deleted an exchange.
             if (closed != null && closed.closedBecauseOf() == AMQP.NOT_FOUND) topology.forget();
-            topology.lostParts().keepMarker(connection);
             topology.declareOn(connection);
             if (closed != null) isolate(connection, closed);
             if (closed != null || current == null) {
@@ -153,7 +150,7 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
         long untilRenewal = listener.hasRefused ? Math.max(0, renewedAt + RENEWAL.toNanos() - now) : Long.MAX_VALUE;
         return Math.min(
                 untilRenewal,
-                Math.min(topology.untilRetry(now), topology.lostParts().untilMarker()));
+                topology.untilRetry(now));
     }
 
     /**
@@ -249,8 +246,7 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
         connection = null;
         if (last != null) last.giveUp();
         topology.forget();
-        topology.lostParts().connectionLost();
-    }
+        }
 
     /** Accepts no more publishes, and waits until all have their verdicts, at most for {@code atMost}. */
     void stop(Duration atMost) {

@@ -289,9 +289,11 @@ final class QueueReader {
         };
     }
 
-    /** Closes the channel, so that the next pass opens another. */
-    synchronized void reopen() {
-        if (current != null) giveBack(current);
+    /** Closes the channel if the queue has no consumer although this one seems to read. The next pass opens another. */
+    synchronized void reopenIfForgotten(Connection connection) {
+        if (temporary != null || cancelled || current == null || isMissing()) return;
+        var depth = QueueDepths.ask(connection, List.of(queue)).get(queue);
+        if (depth != null && depth.consumers() == 0) giveBack(current);
     }
 
     /** Ends new deliveries. Current ones can still be settled on their channel. */

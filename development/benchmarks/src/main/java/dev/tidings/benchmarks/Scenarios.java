@@ -1,7 +1,5 @@
 package dev.tidings.benchmarks;
 
-import dev.tidings.benchmarks.scenario.ArchiveCost;
-import dev.tidings.benchmarks.scenario.AuditTime;
 import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.Consume;
 import dev.tidings.benchmarks.scenario.Drain;
@@ -48,8 +46,7 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new OutboxRate(),
             new Once(),
             new MonitoringCost(),
-            new ArchiveCost(),
-            new AuditTime(),
+            
             new EventAppends(),
             new SagaTime(),
             new Drain(),

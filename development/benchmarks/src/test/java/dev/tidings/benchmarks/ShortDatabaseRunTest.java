@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
-import dev.tidings.benchmarks.scenario.ArchiveCost;
-import dev.tidings.benchmarks.scenario.AuditTime;
 import dev.tidings.benchmarks.scenario.BenchPlan;
 import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.EventAppends;
@@ -63,21 +61,6 @@ class ShortDatabaseRunTest {
                 .contains("Spring Modulith 2.", "publisher-confirm-type=correlated");
         assertThat(rounds(outcomes.getLast()))
                 .allSatisfy(round -> assertThat(round.p99Nanos()).isPositive());
-    }
-
-    /** The scenario fails if the archive stays empty. */
-    @Test
-    void commits_take_effect_with_and_without_the_archive() throws Exception {
-        var outcome = only(new ArchiveCost().run(ShortRuns.of(0.5)));
-
-        assertThat(contenders(outcome)).containsExactly("Tidings", "with the archive");
-    }
-
-    /** The scenario fails unless the audit finds exactly the missing messages. */
-    @Test
-    void an_audit_counts_an_inserted_archive() throws Exception {
-        assertThat(rounds(only(new AuditTime().run(SHORT))).getFirst().messages())
-                .isEqualTo(SHORT.backlog());
     }
 
     @Test

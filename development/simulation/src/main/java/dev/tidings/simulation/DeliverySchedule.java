@@ -9,6 +9,7 @@ import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
+import dev.tidings.internal.broker.SideChannel;
 import dev.tidings.internal.store.Lane;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.OutgoingMessage;
@@ -22,9 +23,12 @@ import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -53,6 +57,7 @@ final class DeliverySchedule {
     private final BatchPlan batches;
     private final SendPlan sends;
     private final OrderPlan order;
+    private final Losses losses;
     private final Traffic traffic;
     private final Business business;
     private final Simulation simulation;
@@ -62,6 +67,7 @@ final class DeliverySchedule {
     private final ReplicatedStore storeA;
     private final ReplicatedStore storeB;
     private final Set<Received> lostEffects = new HashSet<>();
+    private final Map<String, Instant> committedAt = new LinkedHashMap<>();
     private final Ledger ledger = new Ledger();
     private final List<Service> services = new ArrayList<>();
     private final ScheduledSubscriber subscriber;
@@ -92,6 +98,7 @@ final class DeliverySchedule {
         this.sends = sends;
         this.traffic = new Traffic(sends);
         this.order = OrderPlan.drawn(seed, sends, failovers);
+        this.losses = new Losses(seed, sends, order);
         this.business = new Business(sends, order);
         this.failovers = failovers;
         this.seed = seed;
@@ -109,9 +116,8 @@ final class DeliverySchedule {
         this.storeA = new ReplicatedStore(simulation, ofA, random.split(), wiring, (former, promoted) -> {});
         this.storeB = new ReplicatedStore(simulation, ofB, random.split(), wiring, this::excuseLostMessages);
         this.subscriber = new ScheduledSubscriber(
-                new ScheduledSubscriber.Plans(seed, plan, batches, sends, order),
-                new ScheduledSubscriber.Surroundings(simulation, chances, ledger, traffic, wiring),
-                this::letsHandlersEnd);
+                new ScheduledSubscriber.Plans(seed, plan, batches, sends, order), new ScheduledSubscriber.Surroundings(simulation, chances, ledger, traffic, wiring), this::letsHandlersEnd);
+        if (!losses.isLossy() && failovers == Failovers.NONE) subscriber.expectNoLoss();
     }
 
     ScheduleResult run() {
@@ -152,13 +158,25 @@ final class DeliverySchedule {
                     public void sent(OutgoingMessage message) {
                         subscriber.sent(String.valueOf(message.properties().messageId()));
                     }
+
+                    @Override
+                    public boolean loses(OutgoingMessage message) {
+                        return losses.losesEvent();
+                    }
+
+                    @Override
+                    public SideChannel sideChannel(SideChannel sound) {
+                        return losses.appliedTo(sound);
+                    }
                 }));
         for (int i = 0; i < plan.consuming(); i++)
             services.add(new Service(world, "b" + i, traffic.to(storeB), subscriber::configure));
-        // A later subscriber would miss earlier messages.
-        services.getFirst().start();
-        simulation.run(this::isSubscribed, MOST_STEPS, LONGEST_CALM);
-        services.subList(1, plan.consuming()).forEach(Service::start);
+        var subscribers = List.copyOf(services);
+        if (losses.subscriberStartsAfter().isZero()) {
+            subscribers.getFirst().start();
+            simulation.run(this::isSubscribed, MOST_STEPS, LONGEST_CALM);
+            subscribers.subList(1, plan.consuming()).forEach(Service::start);
+        }
         for (int i = 0; i < plan.publishing(); i++) {
             var service =
                     new Service(world, "a" + i, traffic.to(Traffic.with(order, storeA), sends.isRush()), publishing(i));
@@ -183,7 +201,30 @@ final class DeliverySchedule {
             if (random.nextDouble() < plan.closing())
                 simulation.after(Duration.ofMillis(random.nextInt(3_000)), service::close);
         if (order.renamesAfter().isPositive()) simulation.after(order.renamesAfter(), this::rename);
-        supervise();
+        losses.planPurges(simulation, broker);
+        if (losses.subscriberStartsAfter().isZero()) supervise();
+        else simulation.after(losses.subscriberStartsAfter(), this::supervise);
+        if (losses.isLossy()) excuseUnowed();
+    }
+
+    /**
+     * A crash or a failover may lose the record that a queue is new. It then counts as taken over, and is not owed the
+     * events from before.
+     */
+    private void excuseUnowed() {
+        var store = storeB.cursors();
+        for (var queue : plan.queues()) {
+            var stored = store.of(subscriber.nameOf(queue));
+            if (stored == null) continue;
+            for (var start : stored.state().starts()) {
+                var since = start.since();
+                if (since == null || start.historyAfter() != null || start.exchange().isEmpty()) continue;
+                committedAt.forEach((id, at) -> {
+                    if (!at.isAfter(since.plusMillis(1))) ledger.unowed(queue, id);
+                });
+            }
+        }
+        simulation.after(Duration.ofSeconds(5), this::excuseUnowed);
     }
 
     /** Rolls out a version with other names for the queues. It would be refused before the store has recorded the former ones. */
@@ -210,6 +251,7 @@ final class DeliverySchedule {
     /** Ends all mishaps and replays dead letters, as a person would. */
     private void calm() throws SQLException {
         chances.end();
+        losses.end();
         storeA.end();
         storeB.end();
         subscriber.heal();
@@ -224,7 +266,7 @@ final class DeliverySchedule {
         }
         // Unsettled messages come again and must not change anything.
         broker.dropConnections();
-        simulation.run(() -> false, MOST_STEPS, Duration.ofSeconds(3));
+        simulation.run(() -> false, MOST_STEPS, losses.afterWork());
         // The only instance that can handle them may still be paused.
         simulation.run(this::isOver, MOST_STEPS, LONGEST_CALM);
         if (!isOver()) ledger.violated("redelivered messages left new work: " + left());
@@ -283,6 +325,8 @@ final class DeliverySchedule {
 
     private void replay() throws SQLException {
         for (var dead : storeB.primary().parts().deadLetters().list(UnhandledFilter.ALL, 0, MOST_TRIES)) {
+            // A failover of the publisher may lose a predecessor that the broker has lost too.
+            if (dead.failure().reason().equals("predecessor-missing") && storeA.server() > 0) continue;
             if (dead.failure().reason().equals("overtaken")) { // the person chooses to handle it out of order
                 ledger.lost(requireNonNull(dead.message().id()));
                 continue;
@@ -312,7 +356,7 @@ final class DeliverySchedule {
         var lost = stored(former);
         lost.addAll(lostEffects);
         lost.removeAll(stored(promoted));
-        lost.forEach(each -> ledger.lost(each.queue(), each.id()));
+        if (!losses.isLossy()) lost.forEach(each -> ledger.lost(each.queue(), each.id()));
         lostEffects.clear();
         // The new server has not counted the last deaths.
         subscriber.forgetDeaths();
@@ -374,6 +418,7 @@ final class DeliverySchedule {
             switch (message.data()) {
                 case Happened it -> {
                     business.committed(it);
+                    committedAt.put(message.id(), simulation.instant());
                     ledger.happened(new Ledger.Event(message.id(), it.subject(), it.number()));
                     if (storeA.isLosing()) ledger.lost(message.id());
                 }

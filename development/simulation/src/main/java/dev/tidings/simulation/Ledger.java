@@ -43,6 +43,11 @@ final class Ledger {
             lostMessages.computeIfAbsent(queue, none -> new HashSet<>()).add(id);
     }
 
+    /** Excuses a message for one queue that need not get it. */
+    void unowed(String queue, String id) {
+        lostMessages.computeIfAbsent(queue, none -> new HashSet<>()).add(id);
+    }
+
     /** @param queue the queue of the handler */
     void handled(String queue, String id) {
         var event = events.get(id);

@@ -1,5 +1,6 @@
 package dev.tidings.simulation;
 
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.internal.store.StoreParts;
 import dev.tidings.testkit.internal.simulation.PortCalls.Call;
 import dev.tidings.testkit.internal.simulation.PortCalls.Mishaps;
@@ -8,6 +9,7 @@ import dev.tidings.testkit.internal.simulation.Simulation;
 import dev.tidings.testkit.internal.simulation.StoreFixture;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import dev.tidings.testkit.memory.InMemoryStore;
+import java.sql.SQLException;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import javax.sql.DataSource;
@@ -57,6 +59,14 @@ final class ReplicatedStore implements StoreFixture {
     /** Returns the current primary. Changes to it reach no standby. */
     InMemoryStore primary() {
         return servers.primary();
+    }
+
+    CursorRecords.Snapshot cursors() {
+        try {
+            return primary().parts().cursors().read();
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Returns the number of failovers so far. */

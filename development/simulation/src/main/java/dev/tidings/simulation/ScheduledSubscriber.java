@@ -5,6 +5,7 @@ import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.Transaction;
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.Simulation;
 import dev.tidings.testkit.internal.simulation.Wiring;
@@ -48,6 +49,7 @@ final class ScheduledSubscriber {
     private final Map<String, Long> beganAt = new HashMap<>(); // by queue and subject
     private boolean healed;
     private boolean isRenamed;
+    private boolean expectsNoLoss;
 
     record Plans(long seed, SchedulePlan plan, BatchPlan batches, SendPlan sends, OrderPlan order) {}
 
@@ -83,6 +85,10 @@ final class ScheduledSubscriber {
     /** Lets all handlers succeed from now on. */
     void heal() {
         healed = true;
+    }
+
+    void expectNoLoss() {
+        expectsNoLoss = true;
     }
 
     void forgetDeaths() {
@@ -136,6 +142,8 @@ final class ScheduledSubscriber {
                 && letsHandlersEnd.getAsBoolean()
                 && simulation.now() - before > LONGEST_BETWEEN_TRIES.toNanos())
             ledger.violated(queue + " left " + message.data() + " waiting longer than its backoff");
+        if (expectsNoLoss && message.headers().containsKey(FollowerRecords.FETCHED))
+            ledger.violated(queue + " fetched " + message.data() + " without a loss");
         requireNoLostWakeUp(queue, message);
         tx.publish(new Handled(message.data().subject(), queue, message.id()));
         if (healed) return;

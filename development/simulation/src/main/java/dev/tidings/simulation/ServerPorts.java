@@ -1,6 +1,8 @@
 package dev.tidings.simulation;
 
 import dev.tidings.eventstore.Projections;
+import dev.tidings.internal.cursor.CursorRecords;
+import dev.tidings.internal.store.ArchiveRecords;
 import dev.tidings.internal.store.ChangeRecords;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.EventLog;
@@ -180,6 +182,39 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
     @Override
     public OrderRecords order() {
         return port(OrderRecords.class, StoreParts::order);
+    }
+
+    @Override
+    public ArchiveRecords archive() {
+        return port(ArchiveRecords.class, StoreParts::archive);
+    }
+
+    /** All servers in memory have one name, so this adds the number of the primary. */
+    @Override
+    public CursorRecords cursors() {
+        var cursors = port(CursorRecords.class, StoreParts::cursors);
+        return new CursorRecords() {
+            @Override
+            public Snapshot report(String instance, List<Progress> queues) throws SQLException {
+                return numbered(cursors.report(instance, queues));
+            }
+
+            @Override
+            public Snapshot read() throws SQLException {
+                return numbered(cursors.read());
+            }
+
+            private Snapshot numbered(Snapshot read) {
+                return new Snapshot(read.now(), servers.number() + read.server(), read.queues(), read.reports());
+            }
+
+            @Override
+            public boolean write(Stored next, long revision, String server) throws SQLException {
+                boolean isSame = server.startsWith(String.valueOf(servers.number()));
+                return (isSame || !wiring.checksServer("CursorRecords.write"))
+                        && cursors.write(next, revision, server.substring(1));
+            }
+        };
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.tidings.simulation;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.broker.SideChannel;
 import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxRecord;
@@ -112,6 +113,16 @@ final class Traffic {
             public void sent(OutgoingMessage message) {
                 sends.merge(idOf(message), 1, Integer::sum);
                 other.sent(message);
+            }
+
+            @Override
+            public boolean loses(OutgoingMessage message) {
+                return other.loses(message);
+            }
+
+            @Override
+            public SideChannel sideChannel(SideChannel sound) {
+                return other.sideChannel(sound);
             }
         };
     }

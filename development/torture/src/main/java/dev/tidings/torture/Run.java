@@ -100,7 +100,7 @@ public final class Run {
         progress.end();
         var violations = new ArrayList<>(judge(ledger, evidence));
         violations.addAll(world.violations());
-        if (auditing != null) violations.addAll(auditing.end(evidence, violations.isEmpty(), progress));
+        if (auditing != null) violations.addAll(auditing.end(progress));
         if (witness != null && witness.repeated() > ledger.entries().size() * MOST_REPEATED)
             violations.add(new Violation(
                     Violation.Check.WASTE,

@@ -126,7 +126,7 @@ public final class TortureCommand implements Callable<Integer> {
 
     @Option(
             names = "--archive",
-            description = "With transfers: turns the archive on, and compares the audit with the ledger.")
+            description = "With transfers: repeats the audit, and expects it to pass.")
     private boolean hasArchive;
 
     @Option(

@@ -1,23 +1,22 @@
 package dev.tidings.spi;
 
+import dev.tidings.internal.broker.CreatedQueues;
 import dev.tidings.internal.broker.DeclaredTypes;
 import dev.tidings.internal.broker.FixedQueues;
 import dev.tidings.internal.broker.HostedService;
-import dev.tidings.internal.broker.KnownTopology;
 import dev.tidings.internal.broker.LocalDelivery;
+import dev.tidings.internal.broker.PlainSideChannel;
 import dev.tidings.internal.broker.Prefetches;
 import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.internal.broker.QueueReaders;
 import dev.tidings.internal.broker.ReaderTags;
 import dev.tidings.internal.broker.Routing;
+import dev.tidings.internal.broker.SideChannel;
 import dev.tidings.internal.broker.Turns;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a {@link Broker} beyond publishing and consuming. Only Tidings' own adapters create them, and they change
  * in each release. Thread-safe.
- *
- * @param knownTopology null if the broker has no markers that show a loss of its data
  */
 public record BrokerAdmin(
         QueueAdmin queues,
@@ -29,7 +28,7 @@ public record BrokerAdmin(
         LocalDelivery local,
         DeclaredTypes types,
         HostedService.Host host,
-        @Nullable KnownTopology knownTopology) {
+        SideChannel sideChannel, CreatedQueues created) {
 
     /**
      * Returns the parts for a broker that only publishes and consumes. It cannot move work between queues, so a
@@ -45,7 +44,6 @@ public record BrokerAdmin(
                 new Turns(),
                 LocalDelivery.NEVER,
                 DeclaredTypes.IGNORED,
-                HostedService.Host.INDIFFERENT,
-                null);
+                HostedService.Host.INDIFFERENT, new PlainSideChannel(broker), new CreatedQueues());
     }
 }

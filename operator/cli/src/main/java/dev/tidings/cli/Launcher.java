@@ -12,7 +12,6 @@ import dev.tidings.cli.event.EventsCommand;
 import dev.tidings.cli.explain.ExplainCommand;
 import dev.tidings.cli.explain.FindCommand;
 import dev.tidings.cli.queue.QueuesCommand;
-import dev.tidings.cli.queue.UnroutedCommand;
 import dev.tidings.cli.saga.SagaCommand;
 import dev.tidings.cli.subscription.SubscriptionsCommand;
 import dev.tidings.cli.trend.TrendsCommand;
@@ -101,7 +100,7 @@ public final class Launcher {
                 .addSubcommand(SagaCommand.commandLine(environment))
                 .addSubcommand(SubscriptionsCommand.commandLine(environment))
                 .addSubcommand(QueuesCommand.commandLine(environment))
-                .addSubcommand(UnroutedCommand.commandLine(environment))
+                
                 .addSubcommand(EventsCommand.commandLine(environment))
                 .addSubcommand(ContractsCommand.commandLine(environment))
                 .addSubcommand(new KafkaCommand(environment))

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.operations.Service;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresBroker;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
@@ -181,46 +180,10 @@ class QueuesCommandTest {
                 .contains("queues forget QUEUE", "name the publisher's database in TIDINGS_DATABASE_URL_2");
         assertEnds("queues unbind tower", 3, "Scheduled or in an outbox: 2.");
         assertEnds("queues remove old", 3, "Scheduled or in an outbox: 4.");
-        var loss = "insert into tidings.service_topology values ('queue', 'a', 'postgresql', now(), now(), now())";
-        execute(loss);
-        try (var connection = DriverManager.getConnection(
-                        first, parts.database().user(), parts.database().password());
-                var statement = connection.createStatement()) {
-            statement.execute(loss);
-        }
-        assertEnds("queues clear-lost", 0, "Cleared reports: 2.");
         execute("delete from tidings.scheduled");
         operator = operator.with("TIDINGS_DATABASE_PASSWORD_2", "wrong");
         assertEnds("queues unbind tower", 3, "An unknown number may be scheduled");
         assertEnds("queues unbind tower" + DISCARD, 0, "Unbound");
-    }
-
-    @Test
-    void the_doctor_names_the_commands_that_end_a_loss_and_send_kept_events() throws SQLException {
-        execute("""
-        insert into tidings.service_topology values ('queue', 'tower', 'postgresql', now(), now() - interval '1 hour', now());
-        select tidings.outbox_routes_report('[{"type": "rung", "exchange": "bells", "routing_key": "rung",
-                                               "has_reached": true, "is_reached": false, "missed": 1}]');
-        select tidings.outbox_unrouted_keep(1::smallint, null, 'bells', 'rung', 'rung', '1', 'urn:a', 'rung', now(), '', '',
-                                            null, null, '', null)""");
-        assertThat(operator.doctor().out())
-                .contains("queues clear-lost --schema tidings", "unrouted send rung --schema tidings");
-
-        assertEnds("queues clear-lost other", 3, "No loss is reported for other");
-        assertEnds("queues clear-lost --schema tidings", 0, "Cleared reports: 1.");
-        assertEnds("unrouted list", 0, "reaches nobody any more");
-        assertEnds("unrouted send rung --schema tidings", 3, "after the newer events of their subjects");
-        execute("update tidings.outbox_route set reached_at = clock_timestamp()");
-        assertEnds("unrouted send rung --yes", 3, "add --out-of-order");
-        assertEnds("unrouted send rung --yes --out-of-order", 0, "Back in the outbox: 1 event.");
-        assertEnds("unrouted dismiss rung", 2, "needs a reason");
-        assertEnds("unrouted dismiss rung --because obsolete", 0, "Dismissed");
-        assertEnds("unrouted list", 0, "needs no subscriber");
-        assertEnds("unrouted watch rung", 0, "Watched");
-        assertEnds("unrouted send unknown --yes", 3, "No event of unknown");
-
-        assertThat(operator.doctor().out()).doesNotContain("topology-lost", "events-unrouted");
-        assertThat(column("message_id from tidings.outbox")).containsExactly("1");
     }
 
     private void assertEnds(String call, int exitCode, String text) {

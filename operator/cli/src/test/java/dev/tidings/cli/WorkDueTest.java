@@ -116,7 +116,7 @@ class WorkDueTest {
     @Test
     void queues_that_the_service_has_left_are_an_error_and_not_a_zero() throws SQLException {
         useQueuesInPostgresql();
-        run("insert into service_topology values ('broker', 'postgresql 1/2/tidings_broker', 'postgresql', now())");
+        run("insert into service_broker_note values ('location', 'postgresql 1/2/tidings_broker')");
 
         assertThatThrownBy(() -> number("work_due()")).hasMessageContaining("not in the schema tidings_broker");
     }

@@ -7,7 +7,6 @@ import dev.tidings.console.events.EventRoutes;
 import dev.tidings.console.failed.FailedRoutes;
 import dev.tidings.console.flow.FlowRoutes;
 import dev.tidings.console.flow.LeftoverRoutes;
-import dev.tidings.console.flow.UnroutedRoutes;
 import dev.tidings.console.message.MessageRoutes;
 import dev.tidings.console.overview.OverviewRoutes;
 import dev.tidings.console.sagas.SagaRoutes;
@@ -47,7 +46,7 @@ public final class Console implements AutoCloseable {
             OverviewRoutes.addTo(routes, context);
             FlowRoutes.addTo(routes, context);
             LeftoverRoutes.addTo(routes);
-            UnroutedRoutes.addTo(routes);
+            
             TrendRoutes.addTo(routes);
             FailedRoutes.addTo(routes, context);
             MessageRoutes.addTo(routes, context);

@@ -2,7 +2,11 @@ package dev.tidings.console;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.tidings.internal.cursor.Cursor;
+import dev.tidings.internal.cursor.QueueCursors;
+import dev.tidings.internal.cursor.Start;
 import dev.tidings.postgres.internal.inspection.StoreInspection;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +36,9 @@ final class MarkedRows {
     private static final String NOT_DISCARDED = "discarded_at=null; discard_reason=null";
     private static final String UNFINISHED = "; attended=false; stop=null; per_second=1; due_at=" + LATER;
 
+    /** A queue that waits for a person, and has lost a time in the archive. */
+    private static final String CURSORS = literal(JsonMapper.shared().writeValueAsString(cursors()));
+
     /** For each row, the columns that need other values: {@code $M} is the markup. */
     private static final Map<String, List<String>> ROWS = Map.ofEntries(
             Map.entry(
@@ -50,7 +57,8 @@ final class MarkedRows {
                             "status='RUNNING'; request='CANCEL'; key=$M || 2; " + OWN_ID)),
             Map.entry("saga_transition", List.of("from_status='RUNNING'; to_status='STUCK'")),
             Map.entry("archive", List.of("is_promised=true; message_id=$M || 'lost'")),
-            Map.entry("archive_queue", List.of("evidence='INBOX'; passed=now(); missing=jsonb_build_object($M, 1)")),
+            Map.entry("queue_cursor", List.of("state=" + CURSORS)),
+            Map.entry("queue_progress", List.of("queues='[]'")),
             Map.entry("archive_state", List.of("singleton=true")),
             Map.entry("saga_wait", List.of("is_open=true")),
             Map.entry("message_history", List.of("event='PUBLISHED'", "event='HANDLED'")),
@@ -137,5 +145,16 @@ final class MarkedRows {
 
     private static String literal(String text) {
         return "'" + text.replace("'", "''") + "'";
+    }
+
+    private static QueueCursors cursors() {
+        var now = Instant.now();
+        var heard = new Cursor.Heard(now, 0, now, true, 1, new Cursor.Gap(now, now, true));
+        return new QueueCursors(
+                new QueueCursors.Role(MARKUP, MARKUP, ""),
+                List.of(Start.pending(MARKUP, MARKUP).from(now, null)),
+                List.of(new Cursor(MARKUP, java.util.UUID.fromString(UUID), List.of(MARKUP), Map.of(MARKUP, now), heard)),
+                new QueueCursors.Past(now, true, now, false, MARKUP, now),
+                QueueCursors.Consent.NONE);
     }
 }

@@ -96,7 +96,7 @@ public final class OwnService implements BeforeEachCallback, AfterEachCallback {
         execute("""
             drop function if exists {schema}.refuse cascade; grant insert on {schema}.operator_audit to current_user;
             delete from {schema}.operator_job; delete from {schema}.operator_audit; delete from {schema}.unhandled;
-            delete from {schema}.archive; delete from {schema}.archive_state; delete from {schema}.archive_queue;
+            delete from {schema}.archive; delete from {schema}.archive_type; delete from {schema}.queue_cursor;
             delete from {schema}.inbox; delete from {schema}.service_binding; delete from {schema}.service_queue;
             update {schema}.inbox_horizon set forgotten_before = default;
             delete from {schema}.subscription_pause; alter table {schema}.unhandled alter id restart""");

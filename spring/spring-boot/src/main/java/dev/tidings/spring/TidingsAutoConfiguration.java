@@ -304,7 +304,9 @@ public final class TidingsAutoConfiguration {
                     .relay(RelaySettings.DEFAULT.maxWaiting(properties.maxWaiting()));
             var archive = properties.archive();
             if (archive != null)
-                builder.archive(archive, properties.archiveWithoutBodies().toArray(String[]::new));
+                builder.archive(archive);
+            builder.archiveWithoutBodies(properties.archiveWithoutBodies().toArray(String[]::new));
+            if (!properties.heal()) builder.withoutHealing();
             if (store == null) return;
             builder.recordHistory(properties.history());
             var retention = properties.retention();

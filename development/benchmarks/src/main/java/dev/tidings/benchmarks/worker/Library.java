@@ -41,8 +41,6 @@ public enum Library {
     RABBIT_LISTENER("Spring stack"),
     STARTER_PUBLISHER("Tidings"),
     STARTER_SUBSCRIBER("Tidings"),
-    ARCHIVING_PUBLISHER("with the archive"),
-    ARCHIVING_SUBSCRIBER("with the archive"),
     MODULITH_ALONE("Spring Modulith"),
     DB_SCHEDULER("db-scheduler"),
     STARTER_ALONE("Tidings"),
@@ -93,14 +91,9 @@ public enum Library {
         return this == TIDINGS || this == MONITORED;
     }
 
-    boolean hasArchive() {
-        return this == ARCHIVING_PUBLISHER || this == ARCHIVING_SUBSCRIBER;
-    }
-
-    /** Returns the start of its schemas' names. The archive's switch applies to a whole schema. */
+    /** Returns the start of its schemas' names. */
     public String schemaPrefix() {
-        if (this == ONE_STARTER) return "single_";
-        return hasArchive() ? "archiving_" : "";
+        return this == ONE_STARTER ? "single_" : "";
     }
 
     /** Returns the name for reports. */
@@ -134,8 +127,8 @@ public enum Library {
             case MODULITH -> new ServiceContender(Service.MODULITH, place);
             case NAMASTACK -> new ServiceContender(Service.NAMASTACK, place);
             case RABBIT_LISTENER -> new ServiceContender(Service.LISTENER, place);
-            case STARTER_PUBLISHER, ARCHIVING_PUBLISHER -> new ServiceContender(Service.PUBLISHER, place);
-            case STARTER_SUBSCRIBER, ARCHIVING_SUBSCRIBER -> new ServiceContender(Service.SUBSCRIBER, place);
+            case STARTER_PUBLISHER -> new ServiceContender(Service.PUBLISHER, place);
+            case STARTER_SUBSCRIBER -> new ServiceContender(Service.SUBSCRIBER, place);
             case MODULITH_ALONE -> new ServiceContender(Service.REGISTRY, place);
             case DB_SCHEDULER -> new ServiceContender(Service.SCHEDULER, place);
             case STARTER_ALONE, ONE_STARTER -> new ServiceContender(Service.QUEUES, place);

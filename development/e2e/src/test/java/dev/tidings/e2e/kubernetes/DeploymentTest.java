@@ -100,7 +100,7 @@ class DeploymentTest {
             await().until(() ->
                     number(PrivatePostgres.USER, "select count(*) from tidings.unhandled where ended = 1") == 1);
             await().until(() ->
-                    number(PrivatePostgres.USER, "select count(*) from tidings.service_topology where kind = 'broker'")
+                    number(PrivatePostgres.USER, "select count(*) from tidings.service_broker_note where key = 'location'")
                             == 1);
             await().until(() -> workDue() == 0);
         }

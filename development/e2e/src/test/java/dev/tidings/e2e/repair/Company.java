@@ -11,14 +11,14 @@ import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.Transaction;
+import dev.tidings.Trouble;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.fixtures.SharedPrograms;
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.audit.Audit;
 import dev.tidings.operations.audit.AuditReport;
-import dev.tidings.operations.audit.QueueCount;
-import dev.tidings.operations.audit.Repair;
 import dev.tidings.operations.services.Answers;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
@@ -32,25 +32,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Services with a database each, which a test can back up and restore. Their queues have another database. */
-final class Company implements AfterEachCallback {
-
-    static final Duration WEEK = Duration.ofDays(7);
+/** Services with a database each, which a test can back up and restore. By default, their queues have another database. */
+final class Company implements AutoCloseable {
 
     private static @Nullable EmbeddedDatabase server;
 
     private final List<Office> offices = new ArrayList<>();
     private final HikariDataSource queues = pool(copyOf("template0"));
-    private final List<HikariDataSource> brokers = new ArrayList<>(List.of(queues));
+    private Supplier<Broker> brokers = () -> PostgresBroker.of(queues);
 
     @EventType("order.placed")
     record Placed(@Subject String customer, int number) {}
@@ -82,22 +79,28 @@ final class Company implements AfterEachCallback {
     private static HikariDataSource pool(String database) {
         var pool = new HikariDataSource();
         pool.setJdbcUrl(urlOf(database));
-        pool.setMinimumIdle(1);
+        pool.setMinimumIdle(0);
+        pool.setIdleTimeout(10_000);
+        pool.setMaximumPoolSize(7);
         pool.addDataSourceProperty("currentSchema", "public,tidings");
         return pool;
     }
 
-    private static String copyOf(String database) {
+    private static synchronized String copyOf(String database) {
         var name = "d" + UUID.randomUUID().toString().substring(0, 8);
         new JdbcTemplate(new DriverManagerDataSource(urlOf("tidings")))
                 .execute("create database " + name + " template " + database);
         return name;
     }
 
-    /** Starts a service with the archive. */
+    /** Chooses the broker of the services that start from now on. */
+    void use(Supplier<Broker> other) {
+        brokers = other;
+    }
+
     Office open(String name, UnaryOperator<Tidings.Builder> code) {
         var office = found(name);
-        office.deploy(builder -> code.apply(builder.archive(WEEK)));
+        office.deploy(code);
         return office;
     }
 
@@ -107,18 +110,8 @@ final class Company implements AfterEachCallback {
 
     /** Creates only the database of a service. */
     Office found(String name) {
-        return found(name, queues, UnaryOperator.identity());
-    }
-
-    Office found(String name, HikariDataSource broker, UnaryOperator<Broker> wrapper) {
-        offices.add(new Office(name, broker, wrapper));
+        offices.add(new Office(name));
         return offices.getLast();
-    }
-
-    /** Returns the database for the queues of one more tenant. */
-    HikariDataSource newBroker() {
-        brokers.add(pool(copyOf("template0")));
-        return brokers.getLast();
     }
 
     void onBroker(String statement) {
@@ -138,13 +131,7 @@ final class Company implements AfterEachCallback {
     }
 
     Answers<Service> services() {
-        return services(offices);
-    }
-
-    Answers<Service> services(List<Office> named) {
-        return new Answers<>(
-                named.stream()
-                        .map(each -> new Service(each.toString(), each.pool, "tidings"))
+        return new Answers<>(offices.stream().map(Office::service)
                         .map(each -> new Answers.Answer<>(each, each))
                         .toList(),
                 List.of());
@@ -154,24 +141,10 @@ final class Company implements AfterEachCallback {
         return Audit.of(services(), List.of(), null);
     }
 
-    QueueCount audit(String queue) throws SQLException {
-        return Audit.of(services(), List.of(queue), null).queues().getFirst();
-    }
-
-    Repair plan(String queue, @Nullable Instant since) throws Exception {
-        return Repair.of(services(), null, queue, since);
-    }
-
-    long repair(String queue) throws Exception {
-        return repair(queue, null);
-    }
-
-    long repair(String queue, @Nullable Instant since) throws Exception {
-        return plan(queue, since).run("ada", "", count -> {});
-    }
-
-    long repair(Office office) throws Exception {
-        return Repair.of(services(), office.toString(), office.name, null).run("ada", "", count -> {});
+    /** Waits until each running queue has checked the messages so far. */
+    void awaitCursors() {
+        var began = Instant.now();
+        await().until(() -> Audit.hasCaughtUp(services(), List.of(), Duration.between(began, Instant.now())));
     }
 
     Operator operator() {
@@ -179,83 +152,45 @@ final class Company implements AfterEachCallback {
     }
 
     void purge(String queue) {
-        purge(queues, queue);
-    }
-
-    private static void purge(HikariDataSource broker, String queue) {
-        new JdbcTemplate(broker)
-                .update(
+        new JdbcTemplate(queues).update(
                         "delete from tidings_broker.message where queue = (select id from tidings_broker.queue where name = ?)",
                         queue);
     }
 
-    /** Waits until no message is in an outbox, in a queue, or due in a store. */
+    /** Waits until no message is in an outbox, or due in a store. */
     void awaitQuiet() {
         for (int hop = 0; hop < 3; hop++)
             await().until(() -> offices.stream()
-                            .allMatch(each -> new JdbcTemplate(each.broker)
-                                    .queryForList("select 1 from tidings_broker.message")
-                                    .isEmpty())
-                    && offices.stream()
                             .allMatch(each ->
                                     each.count("unhandled where state in ('RETRY', 'BEHIND')") + each.count("outbox")
                                             == 0));
     }
 
     @Override
-    public void afterEach(ExtensionContext context) {
+    public void close() {
         for (var office : offices) {
             office.stop();
             office.pool.close();
         }
-        brokers.forEach(HikariDataSource::close);
+        queues.close();
     }
 
     /** One service. */
     final class Office {
 
         private final String name;
-        private final String label;
-        private final HikariDataSource broker;
-        private final UnaryOperator<Broker> wrapper;
-        private boolean isRunning;
         private String database = copyOf("migrated");
         private String backup = "migrated";
         private HikariDataSource pool = pool(database);
         private UnaryOperator<Tidings.Builder> code = UnaryOperator.identity();
         private @Nullable Tidings tidings;
 
-        private Office(String name, HikariDataSource broker, UnaryOperator<Broker> wrapper) {
+        private Office(String name) {
             this.name = name;
-            this.broker = broker;
-            this.wrapper = wrapper;
-            long namesakes =
-                    offices.stream().filter(each -> each.name.equals(name)).count();
-            this.label = namesakes == 0 ? name : name + (namesakes + 1);
         }
 
-        /** Returns its name for the tool. */
-        @Override
-        public String toString() {
-            return label;
-        }
-
-        String url() {
-            return urlOf(database);
-        }
-
-        /** Empties the queues of this service. */
-        void purge() {
-            for (var queue : new JdbcTemplate(pool).queryForList("select queue from service_queue", String.class))
-                Company.purge(broker, requireNonNull(queue));
-        }
-
-        void onBroker(String statement) {
-            new JdbcTemplate(broker).execute(statement);
-        }
-
-        void startIfStopped() {
-            if (!isRunning) start();
+        Service service() {
+            return new Service(name, pool, "tidings");
         }
 
         void deploy(UnaryOperator<Tidings.Builder> version) {
@@ -267,14 +202,13 @@ final class Company implements AfterEachCallback {
         void start() {
             tidings = code.apply(builder()).build();
             tidings.start();
-            isRunning = true;
         }
 
         Tidings.Builder builder() {
             return Tidings.builder()
                     .source("urn:test:" + name)
                     .startTimeout(Patience.OF_CONTRACTS)
-                    .broker(wrapper.apply(PostgresBroker.of(broker)))
+                    .broker(brokers.get())
                     .format(CloudEventsJson.format())
                     .store(PostgresStore.of(pool))
                     .types(Placed.class, Billed.class);
@@ -287,7 +221,6 @@ final class Company implements AfterEachCallback {
         /** On a busy machine, a stop may not wait for the end of its records. */
         void stop() {
             if (tidings != null) tidings.close();
-            isRunning = false;
             execute("delete from service_declaration; delete from outbox_relay");
         }
 
@@ -318,11 +251,17 @@ final class Company implements AfterEachCallback {
             return sent;
         }
 
-        /** Waits until the service reports that a queue has been read up to now, and then skips the audit's margin. */
-        void awaitRead(String queue) {
-            var now = new JdbcTemplate(pool).queryForObject("select now()::text", String.class);
-            await().until(() -> count("archive_queue where queue = '" + queue + "' and passed > '" + now + "'") == 1);
-            execute("update archive_queue set passed = passed + interval '1 minute'");
+        /** Moves the queue's cursors back, as if its backup were so much older. Call it while the service is stopped. */
+        void ageBackup(String queue, Duration age) throws SQLException {
+            var cursors = service().store().cursors();
+            var store = cursors.read();
+            var stored = requireNonNull(store.of(queue));
+            var older = stored.state().with(stored.state().consent(), store.now().minus(age));
+            assertThat(cursors.write(new CursorRecords.Stored(older, 1, Instant.EPOCH), stored.revision(), store.server())).isTrue();
+        }
+
+        List<String> troubles() {
+            return tidings().troubles().stream().map(Trouble::code).toList();
         }
 
         List<Integer> effects() {

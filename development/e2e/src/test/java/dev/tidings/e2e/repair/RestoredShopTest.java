@@ -3,7 +3,6 @@ package dev.tidings.e2e.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.fixtures.Checkout;
 import dev.tidings.shop.email.EmailService;
 import dev.tidings.shop.inventory.InventoryService;
 import dev.tidings.shop.order.OrderService;
@@ -11,12 +10,10 @@ import dev.tidings.shop.payment.PaymentService;
 import dev.tidings.shop.service.ShopService;
 import dev.tidings.torture.process.Standby;
 import dev.tidings.torture.world.Transport;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs the commands of {@code docs/operations/failover.md} in the shop, under load. */
+/** Restores two services of the shop and purges a queue, under load and with open sagas. No person helps. */
 @Tag("release-large")
 class RestoredShopTest {
 
@@ -73,7 +70,6 @@ class RestoredShopTest {
             shop.stop(PAYMENTS);
             shop.awaitMoreOrders(10);
             shop.purge(CHARGES, "payment.commands");
-            repair(shop);
             shop.start(PAYMENTS);
             shop.endLoad();
 
@@ -90,8 +86,7 @@ class RestoredShopTest {
                 assertThat(lostOrders(queues)).containsExactlyInAnyOrderElementsOf(lost);
                 assertThat(queues.valueStream()
                                 .mapToLong(each -> each.path("missing").asLong()
-                                        + each.path("unknown").asLong()
-                                        + each.path("underWay").asLong())
+                                        )
                                 .sum())
                         .isZero();
             });
@@ -104,27 +99,7 @@ class RestoredShopTest {
     private static void restore(RestorableShop shop, ShopService service, Standby backup) throws Exception {
         shop.stop(service);
         backup.failOver();
-        repair(shop);
         shop.start(service);
-    }
-
-    private static void repair(RestorableShop shop) throws Exception {
-        var page = Files.readString(Checkout.file("docs", "operations", "failover.md"));
-        var commands = Pattern.compile("(?m)^\\$ tidings (audit$|repair .+)")
-                .matcher(page)
-                .results()
-                .map(each -> each.group(1).strip())
-                .toList();
-        var advice = Pattern.compile("tidings repair (.+)")
-                .matcher(shop.operator().run(commands.getFirst()).output());
-        assertThat(advice.find()).as("the audit names queues").isTrue();
-        var output = new StringBuilder();
-        for (var command : commands.subList(1, commands.size())) {
-            var run = shop.operator().run(command.replace("billing", advice.group(1)));
-            assertThat(run.exitCode()).as(run.output()).isZero();
-            output.append(run.output());
-        }
-        assertThat(output).contains("Stored");
     }
 
     private static JsonNode audit(RestorableShop shop) throws Exception {

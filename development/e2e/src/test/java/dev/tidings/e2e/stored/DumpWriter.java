@@ -20,7 +20,6 @@ import dev.tidings.e2e.stored.Depot.Placed;
 import dev.tidings.e2e.stored.Ferry.Drifted;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.operations.Service;
-import dev.tidings.operations.audit.Settlements;
 import dev.tidings.operations.job.Jobs;
 import dev.tidings.operations.job.Verb;
 import dev.tidings.operations.subscription.Subscriptions;
@@ -159,7 +158,7 @@ final class DumpWriter {
             subscriber.start();
             tidings.start();
             tidings.inTransaction(tx -> tx.publish(new Drifted("reached", 1)));
-            awaitRows(1, "tidings.outbox_route where type = 'buoy.moved' and is_reached");
+            
             awaitRows(0, "tidings.outbox");
         }
     }
@@ -196,10 +195,7 @@ final class DumpWriter {
             });
         }
         cancel("unwanted");
-        var service = new Service("depot", sql.dataSource(), "tidings");
-        Settlements.setOutside(List.of(service), "buoy.moved", true, "operator", "the coastguard has no Tidings");
-        awaitRows(1, "tidings.archive_outside");
-    }
+        }
 
     private void failMessages(Tidings tidings) {
         publishWithIds(tidings);
@@ -237,7 +233,7 @@ final class DumpWriter {
         });
         awaitRows(8, "tidings.unhandled where queue = '" + Ferry.HOLD + "'");
         awaitRows(4, "tidings.unhandled where queue = '" + Ferry.FORWARDER + "'");
-        awaitRows(2, "tidings.outbox_unrouted where type = 'buoy.moved'");
+        awaitRows(3, "tidings.archive where type = 'buoy.moved'");
         awaitRows(1, "tidings.saga_wait where is_open and step = 'boarding'");
     }
 

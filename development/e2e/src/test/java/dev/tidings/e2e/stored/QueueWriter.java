@@ -73,7 +73,7 @@ final class QueueWriter {
                 awaitCalm(sql, 4, "public.effect");
                 awaitCalm(sql, 2, "tidings.unhandled");
             }
-            boolean isLost = transport.lose(Ferry.HOLD, arguments[2], sql);
+            transport.lose(Ferry.HOLD, arguments[2], sql);
             try (var planning = application.get().saga(Yard.saga()).build()) {
                 planning.start();
                 planning.inTransaction(tx -> tx.publishAll(List.of(new Planned("answered"), new Planned("asked"))));
@@ -81,11 +81,11 @@ final class QueueWriter {
                         List.of(new Weighed("hopper", 2), new Weighed("hopper", 3), new Weighed("flatcar", 3))));
                 awaitCalm(sql, 2, "tidings.saga");
             }
-            dieDuringTheMove(WEIGHBRIDGE.afterTheRename(YARD.handlersIn(ferry.in(application.get()))), sql, isLost);
+            dieDuringTheMove(WEIGHBRIDGE.afterTheRename(YARD.handlersIn(ferry.in(application.get()))), sql);
         }
 
         /** A lock on the retries holds the move after it has changed the bindings, and before it passes the backlog. */
-        private static void dieDuringTheMove(Tidings.Builder application, Sql sql, boolean isLost) throws SQLException {
+        private static void dieDuringTheMove(Tidings.Builder application, Sql sql) throws SQLException {
             try (var blocker = sql.dataSource().getConnection();
                     var statement = blocker.createStatement();
                     var handling = application.build()) {
@@ -95,12 +95,6 @@ final class QueueWriter {
                 await().atMost(Duration.ofMinutes(2)).until(() -> sql.count(HANDING_OVER) > 0);
                 handling.inTransaction(DyingService::publish);
                 Ferry.accept(handling, "accepted-queue");
-                if (isLost)
-                    awaitCalm(
-                            sql,
-                            1,
-                            "tidings.service_topology where kind = 'queue' and name = '" + Ferry.HOLD
-                                    + "' and lost_since is not null");
                 awaitCalm(sql, 9, "public.effect");
                 Runtime.getRuntime().halt(0);
             }

@@ -19,7 +19,6 @@ import dev.tidings.eventstore.Boundary;
 import dev.tidings.eventstore.Tag;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.operations.Service;
-import dev.tidings.operations.flow.UnroutedEvents;
 import dev.tidings.operations.job.Job;
 import dev.tidings.operations.job.JobRunner;
 import dev.tidings.operations.job.Jobs;
@@ -236,8 +235,6 @@ class ReleasedDataTest {
     @FieldSource("dev.tidings.e2e.stored.Dumps#FROM_FORMAT_6")
     void forwarded_accepted_coded_and_unrouted_messages_take_effect_once_and_in_order(String release) throws Exception {
         var sql = upgraded(release, Way.MIGRATE);
-        // The dump grows older than the seven days for which unrouted events are kept.
-        sql.run("update tidings.outbox_unrouted set kept_at = now()");
         var effects = new ArrayList<>(List.of("coded-scheduled: 1", "unrouted: 1/acme 2/acme", "crossing: 1/acme"));
         for (var kind : List.of("forwarded", "accepted", "coded"))
             for (var place : List.of("outbox", "retry", "dead")) effects.add(kind + "-" + place + ": 1 2");
@@ -251,8 +248,6 @@ class ReleasedDataTest {
             for (var queue : List.of(Ferry.HOLD, Ferry.FORWARDER))
                 for (var dead : tidings.deadLetters().list(UnhandledFilter.ALL.queue(queue), 0, 10))
                     assertThat(tidings.deadLetters().replay(dead.id())).isTrue();
-            assertThat(new UnroutedEvents(new Service("depot", pool, "tidings")).send("buoy.moved", "operator", ""))
-                    .isEqualTo(2);
             tidings.inTransaction(tx -> tx.publish(new Ferry.Boarded("crossing")));
 
             await().untilAsserted(() -> assertThat(sql.texts(EFFECTS)).containsAll(effects));

@@ -9,11 +9,7 @@ import dev.tidings.Tidings;
 import dev.tidings.Trouble;
 import dev.tidings.e2e.stored.Yard.Shunted;
 import dev.tidings.operations.Service;
-import dev.tidings.operations.audit.Audit;
-import dev.tidings.operations.audit.Fate;
-import dev.tidings.operations.audit.Repair;
-import dev.tidings.operations.queue.BrokerLosses;
-import dev.tidings.operations.services.Answers;
+import dev.tidings.operations.audit.Delivery;
 import dev.tidings.postgres.PostgresStore;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -52,11 +48,6 @@ class ReleasedQueuesTest {
             "flatcar-ticket: 1 2 3 4",
             "caboose: 1",
             "caboose-ticket: 1");
-
-    private static final String LOSE_A_TICKET = """
-        delete from public.effect where what = 'caboose-ticket 1';
-        delete from tidings.inbox i using tidings.archive a
-         where a.type = 'ticket.printed' and a.subject = 'caboose' and i.id = a.message_id""";
 
     @AutoClose
     private static Dumps dumps;
@@ -123,8 +114,7 @@ class ReleasedQueuesTest {
         try (var server = transport.start(directory)) {
             restore(release, transport, server);
             assertThat(sql.count("tidings.service_binding where is_leaving")).isPositive();
-            loseATicketAndRepairItFromTheArchive();
-            if (hasFerry && transport != Transport.KAFKA) clearTheReportOfTheLostQueue();
+            readTheArchive();
             publishByTheReleasesBindings(
                     Weighbridge.archiveIn(Yard.on(pool, transport.connect(server.address(), pool))));
             var application =
@@ -141,25 +131,12 @@ class ReleasedQueuesTest {
         pool.setJdbcUrl(dumps.jdbcUrl());
     }
 
-    private void loseATicketAndRepairItFromTheArchive() throws Exception {
+    private void readTheArchive() throws Exception {
         PostgresStore.of(pool).migrate();
-        // The dump grows older than the longest retention.
-        sql.run("update tidings.archive_state set retention = interval '100 years'");
-        var service = new Service("yard", pool, "tidings");
-        var services = new Answers<>(List.of(new Answers.Answer<>(service, service)), List.of());
-        assertThat(Audit.of(services, List.of(Weighbridge.TICKETS), null).total(Fate.Column.HANDLED))
-                .isEqualTo(2);
-
-        sql.run(LOSE_A_TICKET);
-
-        assertThat(Repair.of(services, null, Weighbridge.TICKETS, null).run("operator", "a restore", stored -> {}))
-                .isEqualTo(1);
-    }
-
-    private void clearTheReportOfTheLostQueue() throws SQLException {
-        var losses = new BrokerLosses(new Service("yard", pool, "tidings"));
-        assertThat(losses.list()).extracting(Trouble::code).containsExactly("topology-lost");
-        assertThat(losses.clear(Ferry.HOLD, "operator", "it was empty")).isOne();
+        var services = List.of(new Service("yard", pool, "tidings"));
+        assertThat(Delivery.of(services, List.of("caboose"), Long.MAX_VALUE).all())
+                .extracting(Delivery::type)
+                .contains("ticket.printed");
     }
 
     private void publishByTheReleasesBindings(Tidings.Builder application) {

@@ -49,11 +49,10 @@ enum Transport {
         };
     }
 
-    /** Deletes a queue behind the service's back. Returns false on Kafka, whose records outlive a queue. */
-    boolean lose(String queue, String address, Sql sql) throws Exception {
+    /** Deletes a queue behind the service's back. On Kafka, the records outlive a queue, so it does nothing. */
+    void lose(String queue, String address, Sql sql) throws Exception {
         if (this == POSTGRES) sql.run("select tidings_broker.drop_queue('" + queue + "')");
         if (this == RABBITMQ) RabbitDump.delete(queue, address);
-        return this != KAFKA;
     }
 
     Path file(String release, String ending) {

@@ -8,8 +8,6 @@ import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.operations.access.EnvironmentVariables;
-import dev.tidings.operations.flow.UnroutedEvents;
-import dev.tidings.operations.queue.BrokerLosses;
 import dev.tidings.operations.queue.Leftovers;
 import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.postgres.PostgresStore;
@@ -39,25 +37,18 @@ final class LeftoverCases {
                 LeftoverCases::removedHandler,
                 TroubleKind.RISKY_SETUP,
                 LeftoverCases::secondTransport,
-                TroubleKind.TOPOLOGY_LOST,
-                LeftoverCases::deletedQueue,
-                TroubleKind.EVENTS_UNROUTED,
-                LeftoverCases::deletedBinding);
+                TroubleKind.HEALING_REFUSED, LeftoverCases::narrowRights);
     }
 
-    private static Remedy deletedQueue(Ward ward) throws Exception {
+    private static Remedy narrowRights(Ward ward) throws Exception {
         ward.start();
-        ward.onBroker(channel -> channel.queueDelete(Mail.QUEUE));
-        return () -> new BrokerLosses(ward.service()).clear(null, "ada", "");
-    }
-
-    private static Remedy deletedBinding(Ward ward) throws Exception {
-        ward.start().publisher().publish(new UserCreated("ada"));
-        ward.onBroker(channel -> channel.queueUnbind(Mail.QUEUE, "user.events", "user.created"));
-        ward.publish(new UserCreated("grace"));
+        var rabbit = ward.servers().rabbit();
+        var rights = "^(?!tidings\\.asks|.*\\.again$).*";
+        rabbit.ctl("set_permissions", "-p", ward.name(), "guest", rights, rights, rights);
+        ward.restart();
         return () -> {
+            rabbit.ctl("set_permissions", "-p", ward.name(), "guest", ".*", ".*", ".*");
             ward.restart();
-            new UnroutedEvents(ward.service()).send("user.created", "ada", "");
         };
     }
 

@@ -13,6 +13,7 @@ import static dev.tidings.internal.trouble.TroubleKind.RETRIES_STUCK;
 import static dev.tidings.internal.trouble.TroubleKind.SUBJECTS_BLOCKED;
 import static dev.tidings.internal.trouble.TroubleKind.SUBJECTS_LATE;
 import static java.util.Map.entry;
+import static java.util.Objects.requireNonNull;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Backoff;
@@ -22,16 +23,17 @@ import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.audit.Audit;
 import dev.tidings.operations.audit.AuditReport;
-import dev.tidings.operations.audit.Repair;
 import dev.tidings.operations.audit.Settlements;
 import dev.tidings.operations.job.Job;
 import dev.tidings.operations.job.JobRunner;
 import dev.tidings.operations.job.Jobs;
 import dev.tidings.operations.job.Verb;
 import dev.tidings.operations.services.Answers;
+import dev.tidings.operations.subscription.Repair;
 import dev.tidings.resilience4j.Resilience4jBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
@@ -73,20 +75,22 @@ final class QueueCases {
     }
 
     private static Remedy lostCommit(Ward ward) throws Exception {
-        ward.start(builder -> builder.archive(Duration.ofDays(7)).subscribe(ward.mail.subscription()));
+        ward.start();
         ward.publish(new UserCreated("ada"));
-        ward.change("delete from {schema}.inbox where exists (select from {schema}.archive)");
-        ward.change("update {schema}.archive_queue set passed = now() + interval '1 minute'");
-        var services = new Answers<>(List.of(new Answers.Answer<>(ward.service(), ward.service())), List.of());
-        Audit.of(services, List.of(), null);
-        return () -> {
-            Repair.of(services, null, Mail.QUEUE, null).run("ada", "", count -> {});
-            Audit.of(services, List.of(), null);
-        };
+        ward.change("update {schema}.archive_reader set reached = reached where reached > (select max(sent_at) from {schema}.archive)");
+        var cursors = ward.service().store().cursors();
+        ward.change("delete from {schema}.inbox");
+        await().until(() -> {
+            var store = cursors.read();
+            var stored = requireNonNull(store.of(Mail.QUEUE));
+            var older = stored.state().with(stored.state().consent(), store.now().minus(Duration.ofHours(1)));
+            return cursors.write(new CursorRecords.Stored(older, 1, Instant.EPOCH), stored.revision(), store.server());
+        });
+        return () -> new Repair(ward.service(), Mail.QUEUE).run("ada", "");
     }
 
     private static Remedy restoredPublisher(Ward ward) throws Exception {
-        ward.start(builder -> builder.archive(Duration.ofDays(7)).subscribe(ward.mail.subscription()));
+        ward.start();
         ward.publish(new UserCreated("ada"));
         ward.change("delete from {schema}.archive where exists (select from {schema}.inbox)");
         var services = new Answers<>(List.of(new Answers.Answer<>(ward.service(), ward.service())), List.of());

@@ -191,7 +191,7 @@ final class RelayStage {
                     local,
                     admin.types(),
                     admin.host(),
-                    admin.knownTopology());
+                    admin.sideChannel(), admin.created());
         }
 
         void cutOff(boolean cutOff) {

@@ -1,13 +1,17 @@
 package dev.tidings.internal.archive;
 
+import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
+import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.publish.DirectSends;
 import dev.tidings.internal.store.ArchiveRecords;
 import dev.tidings.internal.store.ArchiveRecords.Direct;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +26,10 @@ public final class DirectArchive implements DirectSends, Chore {
 
     private static final long MOST_BYTES = 32 << 20;
     private static final int BYTES_BESIDE_BODY = 500;
-    private static final int PAGE = 200;
-    private static final Duration EVERY = Duration.ofMillis(100);
+    private static final int PAGE = 500;
+    private static final int PAGE_BYTES = 4 << 20;
+    private static final Duration GATHERS = Duration.ofMillis(100);
+    private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
 
     private final ArchiveRecords records;
     private final Environment environment;
@@ -31,6 +37,8 @@ public final class DirectArchive implements DirectSends, Chore {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
     private final AtomicLong numbers;
+    private final AtomicBoolean isIdle = new AtomicBoolean();
+    private volatile Runnable wake = () -> {};
 
     public DirectArchive(ArchiveRecords records, Environment environment) {
         this.records = records;
@@ -46,6 +54,11 @@ public final class DirectArchive implements DirectSends, Chore {
         }
         bytes.addAndGet(sizeOf(message));
         waiting.add(new Direct(message, isPromised, environment.now(), numbers.incrementAndGet()));
+        if (isIdle.get() && isIdle.getAndSet(false)) wake.run();
+    }
+
+    public void addTo(Housekeeper housekeeper) {
+        wake = housekeeper.add("direct-archive", this);
     }
 
     private static long sizeOf(PendingMessage pending) {
@@ -59,17 +72,31 @@ public final class DirectArchive implements DirectSends, Chore {
             log.warn(
                     "messages published without a transaction are not archived, count={}; the database is too slow or down",
                     count);
-        var page = waiting.stream().limit(PAGE).toList();
-        if (page.isEmpty()) return EVERY;
-        records.add(page);
-        for (int i = 0; i < page.size(); i++)
-            bytes.addAndGet(-sizeOf(waiting.remove().message()));
-        return page.size() == PAGE ? Duration.ZERO : EVERY;
+        if (waiting.isEmpty()) {
+            isIdle.set(true);
+            if (waiting.isEmpty()) return UNTIL_WOKEN;
+        }
+        var page = new ArrayList<Direct>();
+        long size = 0;
+        for (var each : waiting) {
+            page.add(each);
+            size += sizeOf(each.message());
+            if (page.size() == PAGE || size >= PAGE_BYTES) break;
+        }
+        try {
+            records.add(page);
+        } catch (UnavailableException e) { // other parts log the outage
+            log.debug("messages not archived yet: {}", e.getMessage());
+            return longestPause();
+        }
+        for (int i = 0; i < page.size(); i++) waiting.remove();
+        bytes.addAndGet(-size);
+        return page.size() == PAGE || size >= PAGE_BYTES ? Duration.ZERO : GATHERS;
     }
 
     @Override
     public Duration longestPause() {
-        return Duration.ofSeconds(5);
+        return Duration.ofSeconds(2);
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** An instance's part in the archive of sent messages: its switch, its upkeep, and the facts that an audit needs. */
+/** An instance's part in the archive of sent messages: its settings, its upkeep, and the messages that bypass the outbox. */
 @NullMarked
 package dev.tidings.internal.archive;
 

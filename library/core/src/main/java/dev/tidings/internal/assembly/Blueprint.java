@@ -122,7 +122,7 @@ public record Blueprint(Ports ports, Application application, Observers observer
             RelaySettings relay,
             Duration inboxRetention,
             @Nullable Duration retention,
-            @Nullable ArchiveSettings archive,
+            ArchiveSettings archive, boolean heals,
             Limits limits,
             List<String> masterKeys,
             Duration startTimeout,

@@ -3,7 +3,6 @@ package dev.tidings.internal.assembly;
 import dev.tidings.Subscription;
 import dev.tidings.Trouble;
 import dev.tidings.internal.archive.ArchiveKeeper;
-import dev.tidings.internal.archive.QueueProgress;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.bridge.Forwarders;
 import dev.tidings.internal.bridge.IdentityWatch;
@@ -12,20 +11,21 @@ import dev.tidings.internal.change.ChangeWatch;
 import dev.tidings.internal.change.Declaration;
 import dev.tidings.internal.change.OwnRecord;
 import dev.tidings.internal.change.Parking;
-import dev.tidings.internal.change.TopologyWatch;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.ContractAnnouncer;
 import dev.tidings.internal.consumer.intake.InboxMemory;
+import dev.tidings.internal.cursor.KnownCursors;
+import dev.tidings.internal.description.QueueLocation;
 import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.description.ServiceRecorder;
 import dev.tidings.internal.description.ThisInstance;
 import dev.tidings.internal.description.TrendReporter;
+import dev.tidings.internal.healing.Healing;
 import dev.tidings.internal.monitoring.QueueAges;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.outbox.Relay;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.RetentionKeeper;
-import dev.tidings.internal.route.RouteKeeper;
 import dev.tidings.internal.sharing.SharedQueueWatch;
 import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.trouble.Lookout;
@@ -45,13 +45,13 @@ final class Housekeeping {
     final Housekeeper housekeeper;
     final Lookout lookout;
     final IdentityWatch identities;
-    private final TopologyWatch topology;
     private final SharedQueueWatch sharing;
 
     private final ServiceRecorder recorder;
     private final TrendReporter trends;
     final ChangeWatch changes;
     private final ArchiveKeeper archive;
+    private final Healing healing;
 
     /** The parts that the jobs look after. */
     record Parts(
@@ -60,7 +60,7 @@ final class Housekeeping {
             InboxMemory memory,
             AddedExchanges exchanges,
             RecurringEngine recurring,
-            Archiving archiving,
+            KnownCursors cursors,
             Forwarders forwarders) {}
 
     Housekeeping(Assembly instance, StoreParts store, String name, List<Subscription> subscriptions, Parts parts) {
@@ -70,8 +70,6 @@ final class Housekeeping {
         this.parts = parts;
         this.description = instance.descriptionOf(subscriptions);
         this.housekeeper = new Housekeeper(instance.environment);
-        this.topology = new TopologyWatch(instance.broker, store.topology(), instance.environment);
-        topology.addTo(housekeeper, instance.source);
         this.identities = new IdentityWatch(store.inbox());
         identities.addTo(housekeeper);
         this.changes = newChanges(name);
@@ -91,17 +89,35 @@ final class Housekeeping {
         addChores();
         instance.messaging.published().whenNew(housekeeper.add("description", recorder));
         housekeeper.add("trends", trends);
-        var queues = new QueueProgress(
-                subscriptions, instance.broker, parts.consumers()::states, changes::isSettled, instance.environment);
-        this.archive = parts.archiving().addChoresTo(housekeeper, name, queues);
+        var settings = instance.blueprint.settings();
+        this.archive = new ArchiveKeeper(store.archive(), name, instance.source, settings.archive(), instance.environment);
+        housekeeper.add("archive", archive);
+        this.healing = newHealing(name);
+        healing.addTo(housekeeper);
     }
 
-    void readTopology() {
-        topology.start(instance.contact.isDatabaseUp());
+    private Healing newHealing(String name) {
+        return new Healing(
+                new Healing.Instance(
+                        name,
+                        instance.blueprint.settings().heals(),
+                        subscriptions,
+                        description.queues(),
+                        instance.types,
+                        instance.messaging.published()),
+                new Healing.Surroundings(
+                        instance.broker,
+                        store,
+                        parts.memory().inbox(),
+                        parts.cursors(),
+                        parts.consumers(),
+                        changes,
+                        archive,
+                        instance.environment));
     }
 
-    void requireStableIds() {
-        if (instance.contact.isDatabaseUp()) archive.requireStableIds();
+    void startHealing() {
+        if (instance.contact.isDatabaseUp()) healing.start();
     }
 
     void reportArchive() {
@@ -154,7 +170,7 @@ final class Housekeeping {
     }
 
     private List<Trouble> troubles() {
-        var all = new ArrayList<>(topology.troubles());
+        var all = new ArrayList<>(healing.troubles());
         all.addAll(identities.troubles());
         all.addAll(parts.forwarders().troubles());
         all.addAll(changes.troubles());
@@ -167,11 +183,7 @@ final class Housekeeping {
         var environment = instance.environment;
         parts.relay().addChoresTo(housekeeper);
         parts.forwarders().addChoresTo(housekeeper, store::retries);
-        parts.relay().routes().ignoreBroadcastsAmong(description.queues());
-        parts.relay().routes().noteOnlyRoutesOf(instance.types);
-        var routes = new RouteKeeper(parts.relay().routes(), environment);
-        routes.addTo(housekeeper);
-        instance.messaging.reportVerdictsTo(routes::sentDirectly);
+        if (!subscriptions.isEmpty()) housekeeper.add("location", new QueueLocation(instance.broker, store.notes()));
         if (!subscriptions.isEmpty())
             housekeeper.add("inbox-keeper", parts.memory().keeper());
         instance.addSampler(

@@ -10,6 +10,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Subscription;
 import dev.tidings.eventstore.EventStore;
+import dev.tidings.internal.archive.DirectArchive;
 import dev.tidings.internal.background.DueWatch;
 import dev.tidings.internal.bridge.Acceptor;
 import dev.tidings.internal.bridge.BridgeNotes;
@@ -17,6 +18,7 @@ import dev.tidings.internal.bridge.Forwarders;
 import dev.tidings.internal.change.AddedExchanges;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.intake.InboxMemory;
+import dev.tidings.internal.cursor.KnownCursors;
 import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.monitoring.HistoryRecorder;
@@ -43,7 +45,7 @@ final class WithStore extends Assembly {
     private static final Duration RELAY_CLOSES_WITHIN = Duration.ofSeconds(6);
 
     private final StoreParts store;
-    private final Archiving archiving;
+    private final KnownCursors cursors;
     private final Relay relay;
     private final UnitOfWork unitOfWork;
     private final InboxMemory memory;
@@ -59,7 +61,10 @@ final class WithStore extends Assembly {
         super(blueprint, store::transactions, history, store.personalKeys());
         var settings = blueprint.settings();
         this.store = store;
-        this.archiving = new Archiving(blueprint, store, types, messaging);
+        settings.archive().requireKnown(types);
+        var direct = new DirectArchive(store.archive(), environment);
+        messaging.archiveTo(direct); // before the parts that use the messaging
+        this.cursors = new KnownCursors(broker.admin().created()::contains, environment);
         var name = newName();
         this.relay = Relay.of(store, broker, name, settings.relay(), environment);
         var strategy = relay.publishStrategy();
@@ -87,7 +92,8 @@ final class WithStore extends Assembly {
                 store,
                 name,
                 subscriptions,
-                new Housekeeping.Parts(relay, consumers, memory, exchanges, recurring, archiving, forwarders));
+                new Housekeeping.Parts(relay, consumers, memory, exchanges, recurring, cursors, forwarders));
+        direct.addTo(housekeeping.housekeeper);
         this.acceptor = newAcceptor(subscriptions, consumers, housekeeping, forwarders);
 
         var parts = new ArrayList<>(connecting(topologyOf(consumers), housekeeping));
@@ -97,7 +103,7 @@ final class WithStore extends Assembly {
                     .at(STOP_LOOPS, sagas::stop)
                     .waitingAt(AWAIT_LOOPS, left -> sagas.awaitEnd(left.get())));
         parts.add(Part.startedBy(housekeeping::startRecorder));
-        parts.add(Part.startedBy(housekeeping::reportArchive));
+        parts.add(Part.startedBy(housekeeping::startHealing));
         parts.add(dueWatch(consumers, sagas));
         parts.addAll(working(requests, consumers, housekeeping.housekeeper, recurring));
         for (var each : history) parts.add(Part.startedBy(each::start).at(DISCONNECT, each::close));
@@ -114,9 +120,7 @@ final class WithStore extends Assembly {
     private List<Part> connecting(Topology topology, Housekeeping housekeeping) {
         return List.of(
                 Part.startedBy(() -> contact.verify(store, format)),
-                Part.startedBy(housekeeping::requireStableIds),
                 Part.startedBy(housekeeping::reportArchive),
-                Part.startedBy(housekeeping::readTopology),
                 Part.startedBy(() -> contact.connect(broker, topology, housekeeping.changes))
                         .at(DISCONNECT, broker::close),
                 Part.startedBy(housekeeping::startTrends),
@@ -177,7 +181,6 @@ final class WithStore extends Assembly {
                         watch,
                         relay::instances,
                         memory,
-                        archiving::isInRepair,
                         environment));
     }
 
@@ -188,8 +191,7 @@ final class WithStore extends Assembly {
                 memory,
                 store.unhandled(),
                 store.followers(),
-                store.order(),
-                answers,
+                store.order(), cursors, answers,
                 store.pauses(),
                 store.recurrences(),
                 (queue, usual) -> requireNonNull(sagas).kindOf(queue, usual));

@@ -7,12 +7,10 @@ import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.bridge.Acceptor;
 import dev.tidings.internal.change.AddedExchanges;
-import dev.tidings.internal.change.TopologyWatch;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.recurring.RecurringEngine;
-import dev.tidings.internal.route.RouteKeeper;
-import dev.tidings.internal.route.RouteWatch;
+import dev.tidings.internal.store.ArchiveSettings;
 import dev.tidings.internal.store.StoreParts;
 import dev.tidings.internal.text.Advice;
 import dev.tidings.internal.trouble.Lookout;
@@ -29,7 +27,7 @@ final class WithoutStore extends Assembly {
     WithoutStore(Blueprint blueprint) {
         super(blueprint, Transactions::none, List.of(), null);
         if (blueprint.observers().recordHistory()) throw needsStore("recordHistory needs");
-        if (blueprint.settings().archive() != null) throw needsStore("The archive needs");
+        if (!blueprint.settings().archive().equals(ArchiveSettings.DEFAULT)) throw needsStore("The archive needs");
         if (blueprint.observers().contracts() != null) throw needsStore("announceContracts needs");
 
         if (!blueprint.application().sagas().isEmpty()) throw needsStore("Sagas need");
@@ -45,21 +43,15 @@ final class WithoutStore extends Assembly {
         broker.admin().host().serve(HostedQueues.of(null, subscriptions));
         var consumers = new Consumers(
                 subscriptions, partsOfConsumers(unitOfWork, new AddedExchanges(null, subscriptions)), null);
-        var losses = new TopologyWatch(broker, null, environment);
-        var lookout = new Lookout(broker, null, workOf(consumers, recurring, losses::troubles), environment);
+        var lookout = new Lookout(broker, null, workOf(consumers, recurring, List::of), environment);
         var housekeeper = new Housekeeper(environment);
         addSampler(
                 housekeeper,
                 new Sampler.Sources(broker, null, consumers::states, watch, () -> null, lookout::all, Set::of));
 
         var description = descriptionOf(subscriptions);
-        var routes = new RouteWatch(null, broker, environment);
-        routes.ignoreBroadcastsAmong(description.queues());
-        messaging.reportVerdictsTo(new RouteKeeper(routes, environment)::sentDirectly);
-        losses.addTo(housekeeper, source);
         var topology = topologyOf(consumers);
         var parts = new ArrayList<Part>();
-        parts.add(Part.startedBy(() -> losses.start(false)));
         parts.add(Part.startedBy(() -> contact.connect(broker, topology)).at(DISCONNECT, broker::close));
         parts.addAll(working(requests, consumers, housekeeper, recurring));
         var lifecycle = lifecycleOf(parts, description);

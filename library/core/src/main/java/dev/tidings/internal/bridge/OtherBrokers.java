@@ -5,14 +5,11 @@ import dev.tidings.Trouble;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.broker.HostedService;
-import dev.tidings.internal.broker.TopologyRecords;
-import dev.tidings.internal.change.TopologyWatch;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.Topology;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +29,6 @@ final class OtherBrokers {
     private static final Duration DECLARES_WITHIN = Duration.ofSeconds(5);
     private static final Duration ASKS_EVERY = Duration.ofSeconds(10);
 
-    private final URI source;
     private final MessageTypes types;
     private final Environment environment;
 
@@ -43,8 +39,7 @@ final class OtherBrokers {
     private @Nullable Long askedAt;
     private boolean isAsking;
 
-    OtherBrokers(URI source, MessageTypes types, Environment environment) {
-        this.source = source;
+    OtherBrokers(MessageTypes types, Environment environment) {
         this.types = types;
         this.environment = environment;
     }
@@ -67,11 +62,6 @@ final class OtherBrokers {
     private Map<String, CountDownLatch> start(Broker broker) {
         broker.admin().types().declare(types);
         broker.admin().host().serve(new HostedService(null, Set.of(), Set.of(), Set.of(), true));
-        var known = broker.admin().knownTopology();
-        if (known != null) {
-            known.begin(TopologyWatch.markerOf(source), () -> {});
-            known.remember(TopologyRecords.Past.NONE);
-        }
         broker.start();
         return new HashMap<>();
     }
@@ -80,11 +70,7 @@ final class OtherBrokers {
     void awaitExchange(Broker broker, String exchange) throws InterruptedException {
         if (!environment.await(declare(broker, exchange), DECLARES_WITHIN))
             throw new UnavailableException("no connection to " + broker.system() + ": " + broker.status());
-        var known = broker.admin().knownTopology();
-        if (known != null && known.isHolding())
-            throw new UnavailableException(
-                    broker.system() + " may have lost its data, so its subscribers get time to bind their queues");
-    }
+        }
 
     /** Returns the last answer of the brokers, and asks again on another thread, because a broker may be slow. */
     synchronized List<Trouble> troubles() {

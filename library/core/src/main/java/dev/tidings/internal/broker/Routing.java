@@ -1,6 +1,5 @@
 package dev.tidings.internal.broker;
 
-import org.jspecify.annotations.Nullable;
 
 /** What a broker knows of the way of events, beyond its verdicts. Thread-safe. */
 public interface Routing {
@@ -8,36 +7,9 @@ public interface Routing {
     /** For a broker whose verdicts say all that it knows. */
     Routing BY_VERDICT = new Routing() {};
 
-    enum Reach {
-        QUEUE,
-        NO_QUEUE,
-        UNKNOWN
-    }
-
-    /** Returns whether the broker also confirms events that no queue is bound for. Other programs may read them. */
-    default boolean isLog() {
-        return false;
-    }
-
-    /** Returns the reach of a confirmed event, from memory. */
-    default Reach reachOf(String exchange, String routingKey) {
-        return Reach.QUEUE;
-    }
-
-    /** Reads the bindings again, and may block. If that fails, the former ones stay. */
-    default void refresh() {}
-
-    /**
-     * Tells one broker from another, for the audit.
-     *
-     * @param name differs only if the brokers differ
-     * @param address equal names and equal addresses mean the same broker
-     */
-    record Identity(String name, String address) {}
-
-    /** Returns null while the broker does not answer. It may block. */
-    default @Nullable Identity identity() {
-        return null;
+    /** Returns a name for the database of the queues, for {@code work_due}; empty for another broker. It may block. */
+    default String location() {
+        return "";
     }
 
     /** Returns whether Tidings makes all bindings that the queue declares. */

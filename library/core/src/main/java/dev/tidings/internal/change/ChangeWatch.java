@@ -61,6 +61,7 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
     private Topology topology = Topology.empty();
     private volatile boolean isCompared;
     private volatile Set<String> formerQueues = Set.of();
+    private volatile boolean mustDeclare;
     private boolean hasStarted;
     private boolean isBlind;
     private boolean canSkipLook;
@@ -289,7 +290,8 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
     }
 
     private Duration look() {
-        boolean isDeclared = isCompared;
+        boolean isDeclared = isCompared && !mustDeclare;
+        mustDeclare = false;
         var differences = compare(own.held(), () -> {});
         if (differences.leaving().isEmpty() && !unbound.isEmpty()) {
             unbound = Set.of();
@@ -365,6 +367,11 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
     @Override
     public boolean isCompared() {
         return isCompared;
+    }
+
+    /** Lets the next look declare the topology, because somebody may have deleted a binding. Any thread may call this. */
+    public void declareAgain() {
+        mustDeclare = true;
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.tidings.internal.consumer.failure.StoreFailureSink;
 import dev.tidings.internal.consumer.intake.BareMessages;
 import dev.tidings.internal.consumer.intake.CodedBodies;
 import dev.tidings.internal.consumer.intake.Deduplication;
+import dev.tidings.internal.consumer.intake.FetchedMessages;
 import dev.tidings.internal.consumer.intake.Followers;
 import dev.tidings.internal.consumer.intake.ForeignRecords;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
@@ -61,6 +62,7 @@ final class ConsumerFactory {
     final List<ReturnReader> returnReaders = new ArrayList<>();
     final Map<String, Inlet> inlets = new HashMap<>();
     final Map<String, MessageReader> readers = new HashMap<>();
+    final Map<String, FetchedMessages> fetched = new HashMap<>();
     final List<PeerSubjects> peerSubjects = new ArrayList<>();
 
     /**
@@ -165,19 +167,19 @@ final class ConsumerFactory {
             Gates gates) {
         var unhandled = store.unhandled();
         var returns = new ReturnReader(subscription, unhandled.returns(), reader, gates, parts.environment());
+        returns.holdWhile(() -> store.cursors().holdsStored(subscription.queue()));
         returnReaders.add(returns);
         var predecessors = subscription.followsLinks()
                 ? new Predecessors(
                         subscription,
                         store.order(),
                         parts.broker().admin().routing(),
-                        store.memory().inbox(),
-                        parts.environment())
-                : null;
+                        store.memory(), store.cursors()) : null;
         var order =
                 new QueueOrder(subscription.ordering(), subscription.isOrdered(), subscription.types(), predecessors);
         var followers = new Followers(order, store.followers(), returns, gates.stopping(), parts.environment());
         var copies = new UnhandledCopies(order, unhandled, returns, followers, parts.unitOfWork());
+        fetched.put(subscription.queue(), new FetchedMessages(reader, copies, store.followers()));
         boolean looksAhead = subscription.batch() == 1 && !subscription.isOrdered();
         Deduplication usual = subscription.isOnce()
                 ? new IdempotentReceiver(

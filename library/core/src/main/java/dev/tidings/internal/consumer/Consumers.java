@@ -10,11 +10,13 @@ import dev.tidings.Subscription;
 import dev.tidings.Trouble;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.consumer.intake.Deduplication;
+import dev.tidings.internal.consumer.intake.FetchedMessages;
 import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.PeerSubjects;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.pipeline.QueueKind;
+import dev.tidings.internal.cursor.KnownCursors;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.monitoring.Listeners;
@@ -70,6 +72,7 @@ public final class Consumers {
     private final List<ReturnReader> retries;
     private final Map<String, Inlet> inlets;
     private final Map<String, MessageReader> readers;
+    private final Map<String, FetchedMessages> fetched;
     private final List<PeerSubjects> peerSubjects;
     private final ConnectionLimiter limiter;
     private final @Nullable StorePorts store;
@@ -102,7 +105,7 @@ public final class Consumers {
             Unhandled unhandled,
             FollowerRecords followers,
             OrderRecords order,
-            Answers answers,
+ KnownCursors cursors, Answers answers,
             Pauses pauses,
             Recurrences recurrences,
             BiFunction<String, Deduplication, QueueKind> ownKinds) {}
@@ -121,6 +124,7 @@ public final class Consumers {
         this.retries = factory.returnReaders;
         this.inlets = factory.inlets;
         this.readers = factory.readers;
+        this.fetched = factory.fetched;
         this.limiter = factory.limiter;
         this.peerSubjects = factory.peerSubjects;
         this.store = store;
@@ -225,6 +229,16 @@ public final class Consumers {
 
     public Map<String, MessageReader> readers() {
         return readers;
+    }
+
+    /** Only for a lasting queue with a store. */
+    public FetchedMessages fetchedOf(String queue) {
+        return requireNonNull(fetched.get(queue));
+    }
+
+    /** Returns whether this instance has a consumer on the queue. */
+    public boolean isReading(String queue) {
+        return consumers.stream().anyMatch(each -> each.queue().equals(queue) && each.isReading());
     }
 
     public void found(DueWork.Found work) {

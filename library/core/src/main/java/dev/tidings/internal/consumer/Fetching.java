@@ -142,7 +142,7 @@ final class Fetching {
             if (handOver.phase() == Phase.IDLE && !obstacles.any() && reading != Reading.NONE) {
                 if (!hasRoom()
                         || (breaker == State.HALF_OPEN && hasProbe())
-                        || !parts.kind().deduplication().isReady()) return SOON;
+                        ) return SOON;
                 consume();
             }
             if (handOver.phase() == Phase.RECALLING) return SOON;

@@ -271,6 +271,7 @@ final class OrderWatch implements Announcer {
             each.wasReading = isConnected && each.consumer.isReading();
             var followers = each.consumer.ordering().followers();
             if (!wasReading || !each.wasReading || followers == null) continue;
+            if (store.cursors().isBehind(each.consumer.queue())) continue;
             var behind = work.queues().contains(each.consumer.queue()) ? brokerBehind(each.consumer.queue()) : null;
             if (behind != null) followers.stopWaiting(behind);
         }

@@ -23,13 +23,16 @@ public final class CauseMarks {
     private static final int MOST = 32;
     private static final Pattern MARK = Pattern.compile("[0-9a-f]{8}");
 
+    private final @Nullable String queue;
+
     /** The id of the handled message; null for a list. */
     private final @Nullable String cause;
 
     /** The latest last. */
     private List<String> marks;
 
-    private CauseMarks(@Nullable String cause, List<String> marks) {
+    private CauseMarks(@Nullable String queue, @Nullable String cause, List<String> marks) {
+        this.queue = queue;
         this.cause = cause;
         this.marks = marks;
     }
@@ -40,6 +43,12 @@ public final class CauseMarks {
         return current == null ? null : current.cause;
     }
 
+    /** Returns the queue of the running handler, or null. */
+    public static @Nullable String queue() {
+        var current = WorkContext.find(CauseMarks.class);
+        return current == null ? null : current.queue;
+    }
+
     public static String markOf(String handler) {
         var checksum = new CRC32();
         checksum.update(handler.getBytes(UTF_8));
@@ -47,9 +56,9 @@ public final class CauseMarks {
     }
 
     /** Runs work whose messages also get the marks of these causes. */
-    public static <R extends @Nullable Object> R around(List<? extends Message<?>> causes, Callable<R> work)
+    public static <R extends @Nullable Object> R around(@Nullable String queue, List<? extends Message<?>> causes, Callable<R> work)
             throws Exception {
-        var inner = new CauseMarks(causes.size() == 1 ? causes.getFirst().id() : null, currentMarks());
+        var inner = new CauseMarks(queue, causes.size() == 1 ? causes.getFirst().id() : null, currentMarks());
         for (var cause : causes) on(cause).forEach(inner::append);
         return WorkContext.with(inner, work::call);
     }

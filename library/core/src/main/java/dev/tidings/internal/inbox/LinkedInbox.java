@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +145,18 @@ public final class LinkedInbox implements Inbox {
                 ? keys
                 : keys.stream().flatMap(LinkedInbox::keysOf).toList();
         return inbox.add(transaction, all, marks);
+    }
+
+    @Override
+    public List<Marked> markedWith(String consumer, Collection<String> origins) throws SQLException {
+        var all = new ArrayList<Marked>();
+        for (var queue : consumer.split(" ", -1)) all.addAll(inbox.markedWith(queue, origins));
+        return all;
+    }
+
+    @Override
+    public boolean hasNamedRuns(String consumer) throws SQLException {
+        return inbox.hasNamedRuns(consumer);
     }
 
     @Override

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.BrokerStatus;
 import dev.tidings.RelaySettings;
-import dev.tidings.internal.route.RouteWatch;
+import dev.tidings.internal.publish.UnroutableLog;
 import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.OutboxRecords;
 import dev.tidings.internal.text.OrderKey;
@@ -36,7 +36,7 @@ final class ClaimedRows {
 
     private final OutboxRecords records;
     private final Broker broker;
-    private final RouteWatch routes;
+    private final UnroutableLog unroutable;
     private final Leases leases;
     private final String owner;
     private final RelaySettings settings;
@@ -54,7 +54,7 @@ final class ClaimedRows {
             OutboxRecords records, Dispatch dispatch, Leases leases, RelaySettings settings, Environment environment) {
         this.records = records;
         this.broker = dispatch.broker();
-        this.routes = dispatch.routes();
+        this.unroutable = dispatch.unroutable();
         this.leases = leases;
         this.owner = leases.owner();
         this.settings = settings;
@@ -108,7 +108,6 @@ final class ClaimedRows {
         for (var each : burst.failed())
             if (PublishRetry.mayStillArrive(each.row().pending(), each.outcome(), broker.takesMessages()))
                 leases.pin(each.row().lane());
-        routes.keep(burst.unrouted());
         remove(burst.done());
         for (var row : burst.done()) left.remove(row.key());
         for (var key : hold()) left.remove(key);
@@ -158,7 +157,7 @@ final class ClaimedRows {
 
     private void tell(PublishBatch.Failure failure, OutboxRecord.Held held) {
         var row = failure.row();
-        var advice = failure.outcome() instanceof PublishOutcome.Unroutable ? routes.advice() : "";
+        var advice = failure.outcome() instanceof PublishOutcome.Unroutable ? unroutable.advice() : "";
         switch (held.until()) {
             case OutboxRecord.Wait.For(var delay) ->
                 log.warn(

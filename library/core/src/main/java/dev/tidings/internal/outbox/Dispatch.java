@@ -1,7 +1,7 @@
 package dev.tidings.internal.outbox;
 
-import dev.tidings.internal.route.RouteWatch;
+import dev.tidings.internal.publish.UnroutableLog;
 import dev.tidings.spi.Broker;
 
-/** Where the rows of the outbox go: to the broker, or to the store of events that no queue takes. */
-record Dispatch(Broker broker, RouteWatch routes) {}
+/** Where the rows of the outbox go, and who hears that no queue has taken one. */
+record Dispatch(Broker broker, UnroutableLog unroutable) {}

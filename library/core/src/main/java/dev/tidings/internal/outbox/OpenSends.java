@@ -65,7 +65,6 @@ final class OpenSends {
     static final class Send {
 
         final Reservation row;
-        volatile boolean isUnrouted;
         private final boolean hasNewId;
         private volatile boolean isDoubted;
         private final String line;

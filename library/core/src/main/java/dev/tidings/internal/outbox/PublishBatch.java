@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.internal.publish.ReplyAddress;
-import dev.tidings.internal.route.RouteWatch;
+import dev.tidings.internal.publish.UnroutableLog;
 import dev.tidings.internal.store.OutboxRecord;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.text.LogText;
@@ -44,7 +44,7 @@ final class PublishBatch {
     private static final int FEW = 8;
 
     private final Broker broker;
-    private final RouteWatch routes;
+    private final UnroutableLog unroutable;
     private final Leases leases;
     private final Map<Integer, Long> epochs;
     private final Environment environment;
@@ -54,14 +54,13 @@ final class PublishBatch {
     private final List<OutboxRecord> done = new ArrayList<>();
     private final List<Failure> failed = new ArrayList<>();
     private final List<OutboxRecord> behind = new ArrayList<>();
-    private final List<PendingMessage> unrouted = new ArrayList<>();
     private int underWay;
     private int waiting; // in following
 
     /** @param epochs of the lanes when the rows were claimed */
     PublishBatch(Dispatch dispatch, Leases leases, Map<Integer, Long> epochs, Environment environment) {
         this.broker = dispatch.broker();
-        this.routes = dispatch.routes();
+        this.unroutable = dispatch.unroutable();
         this.leases = leases;
         this.epochs = epochs;
         this.environment = environment;
@@ -112,11 +111,6 @@ final class PublishBatch {
     /** Returns the rows that the broker has confirmed, events without subscribers, and replies without a requester. */
     List<OutboxRecord> done() {
         return done;
-    }
-
-    /** Returns those of the events without subscribers that the store may have to keep. */
-    List<PendingMessage> unrouted() {
-        return unrouted;
     }
 
     boolean isUnderWay() {
@@ -172,11 +166,11 @@ final class PublishBatch {
         underWay--;
         if (verdict == null) return;
         var row = verdict.row();
-        if (routes.isUnrouted(row.pending(), verdict.outcome())) unrouted.add(row.pending());
+        unroutable.note(row.pending(), verdict.outcome());
         switch (verdict.outcome()) {
             case PublishOutcome.Confirmed() -> confirmed(row);
-            case PublishOutcome.Unroutable unroutable -> {
-                if (row.pending().mustRoute()) failed(row, unroutable);
+            case PublishOutcome.Unroutable nowhere -> {
+ if (row.pending().mustRoute()) failed(row, nowhere);
                 else confirmed(row); // an event without subscribers
             }
             case PublishOutcome.Refused refused -> {

@@ -9,7 +9,7 @@ import dev.tidings.internal.background.FaultLog;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.IdlePoll;
 import dev.tidings.internal.publish.PublishStrategy;
-import dev.tidings.internal.route.RouteWatch;
+import dev.tidings.internal.publish.UnroutableLog;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.OutboxRecord;
@@ -72,7 +72,7 @@ public final class Relay {
     private final ReservedRows reserved;
     private final Pressure pressure;
     private final RelayRests rests;
-    private final RouteWatch routes;
+    private final UnroutableLog unroutable;
     private final Sender sender;
     private final BackgroundTask task;
     private final ReentrantLock lifecycle = new ReentrantLock();
@@ -102,8 +102,8 @@ public final class Relay {
         this.reserved = new ReservedRows(outbox, broker, environment);
         this.pressure = new Pressure(environment::nanoTime, leases::owners);
         this.rests = new RelayRests(pressure);
-        this.routes = new RouteWatch(store.routes(), broker, environment);
-        this.sender = new Sender(outbox, new Dispatch(broker, routes), this::wake, settings, environment);
+        this.unroutable = new UnroutableLog(broker);
+        this.sender = new Sender(outbox, new Dispatch(broker, unroutable), this::wake, settings, environment);
         this.floors = new Floors(records, owner, settings, environment);
         this.unread = new UnreadLanes(settings);
         this.poll = new IdlePoll(this::wakeHere, environment);
@@ -124,10 +124,6 @@ public final class Relay {
 
     Pressure pressure() {
         return pressure;
-    }
-
-    public RouteWatch routes() {
-        return routes;
     }
 
     public void addChoresTo(Housekeeper housekeeper) {
@@ -343,7 +339,7 @@ public final class Relay {
         leases.load().claimed(rows, leases.lanes().size(), environment.nanoTime());
         if (!rows.isEmpty()) {
             if (batch == null)
-                batch = new ClaimedRows(records, new Dispatch(broker, routes), leases, settings, environment);
+                batch = new ClaimedRows(records, new Dispatch(broker, unroutable), leases, settings, environment);
             batch.add(rows);
         }
         boolean published = !rows.isEmpty() && settleUnlessGrowing();

@@ -9,7 +9,7 @@ import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.internal.publish.PublishStrategy.Commit;
 import dev.tidings.internal.publish.ReplyAddress;
-import dev.tidings.internal.route.RouteWatch;
+import dev.tidings.internal.publish.UnroutableLog;
 import dev.tidings.internal.store.Outbox;
 import dev.tidings.internal.store.Outbox.Found;
 import dev.tidings.internal.store.Outbox.State;
@@ -48,7 +48,7 @@ final class Sender {
 
     private final Outbox outbox;
     private final Broker broker;
-    private final RouteWatch routes;
+    private final UnroutableLog unroutable;
     private final LocalDelivery local;
     private final Consumer<List<PendingMessage>> wakeRelay;
     private final Environment environment;
@@ -66,7 +66,7 @@ final class Sender {
             Environment environment) {
         this.outbox = outbox;
         this.broker = dispatch.broker();
-        this.routes = dispatch.routes();
+        this.unroutable = dispatch.unroutable();
         this.local = broker.admin().local();
         this.wakeRelay = wakeRelay;
         this.environment = environment;
@@ -169,7 +169,7 @@ final class Sender {
             settleSoon();
             return;
         }
-        if (routes.isUnrouted(message, outcome)) send.isUnrouted = true;
+        unroutable.note(message, outcome);
         decide(send, isDone(message, outcome));
     }
 
@@ -208,10 +208,6 @@ final class Sender {
             var due = open.due(givesUp);
             if (due.isEmpty()) return false;
             settlesSoon = true;
-            routes.keep(due.confirmed().stream()
-                    .filter(each -> each.isUnrouted)
-                    .map(each -> each.row.message())
-                    .toList());
             var released = rowsOf(due.released());
             outbox.settle(rowsOf(due.confirmed()), released, rowsOf(due.extended()));
             open.settled(due);

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,15 +32,12 @@ public final class ConfirmedPublisher implements Publisher, PublishStrategy {
 
     private final Broker broker;
     private final MessageFactory factory;
-    private volatile BiConsumer<PendingMessage, PublishOutcome> verdicts = (message, outcome) -> {};
+    private final UnroutableLog unroutable;
 
     public ConfirmedPublisher(Broker broker, MessageFactory factory) {
         this.broker = broker;
         this.factory = factory;
-    }
-
-    public void reportVerdictsTo(BiConsumer<PendingMessage, PublishOutcome> verdicts) {
-        this.verdicts = verdicts;
+        this.unroutable = new UnroutableLog(broker);
     }
 
     @Override
@@ -119,7 +115,7 @@ public final class ConfirmedPublisher implements Publisher, PublishStrategy {
             var outcome = answer.toCompletableFuture().get();
             isPromised = outcome instanceof PublishOutcome.Confirmed
                     || (outcome instanceof PublishOutcome.Unroutable && !message.mustRoute());
-            verdicts.accept(message, outcome);
+            unroutable.note(message, outcome);
             return outcome;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

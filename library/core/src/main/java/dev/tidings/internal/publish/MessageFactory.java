@@ -98,7 +98,6 @@ public final class MessageFactory {
                 .causationId(correlation == null ? null : correlation.causationId())
                 .extensions(extensions(marked(options, data, type, stable), traced))
                 .build();
-        if (stable != null) stable.made(message, known != null && options.id() == null);
         return new Routed<>(
                 message,
                 type,
@@ -109,16 +108,17 @@ public final class MessageFactory {
 
     /** Adds a {@link RunMark} if the work may run again after a restore. */
     private PublishOptions marked(PublishOptions options, Record data, MessageType type, @Nullable StableIds stable) {
-        if (!hasStableIds()
-                || type.kind() == MessageType.Kind.REPLY
-                || options.extensions().size() >= AttributeRules.MOST_EXTENSIONS) return options;
+        if (!hasStableIds() || type.kind() == MessageType.Kind.REPLY) return options;
+        var work = stable == null ? null : stable.work();
+        var queue = work == null && options.id() == null ? CauseMarks.queue() : null;
+        if (queue != null) published.noteRandomId(queue);
+        if (options.extensions().size() >= AttributeRules.MOST_EXTENSIONS) return options;
         var cause = options.correlation() == null ? null : options.correlation().causationId();
         if (cause == null) cause = CauseMarks.cause();
-        var work = stable == null ? null : stable.work();
         if (work == null && cause == null && options.id() == null) return options;
         if (work == null) work = options.id() == null ? RunMark.RANDOM_ID : RunMark.CHOSEN_ID;
         return options.extension(
-                RunMark.EXTENSION, RunMark.of(cause, work, data).text(stable != null && stable.isSecondRun()));
+                RunMark.EXTENSION, RunMark.of(cause, work, data, stable == null ? "" : stable.run()).text());
     }
 
     /** Only a declared exchange is sure to exist. A misspelt one would hold up its subject in the outbox. */

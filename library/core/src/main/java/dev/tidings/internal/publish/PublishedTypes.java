@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class PublishedTypes {
 
     private final Set<MessageType> types = ConcurrentHashMap.newKeySet();
+    private final Set<String> queuesWithRandomIds = ConcurrentHashMap.newKeySet();
     private volatile Runnable whenNew = () -> {};
 
     /** Takes no lock and allocates nothing for a known type. */
@@ -22,5 +23,14 @@ public final class PublishedTypes {
 
     public Set<MessageType> all() {
         return Set.copyOf(types);
+    }
+
+    void noteRandomId(String queue) {
+        if (!queuesWithRandomIds.contains(queue)) queuesWithRandomIds.add(queue);
+    }
+
+    /** Returns whether a handler of the queue has published a message that a second run would give another id. */
+    public boolean hasRandomIds(String queue) {
+        return queuesWithRandomIds.contains(queue);
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.Message;
 import dev.tidings.internal.run.RunMark;
-import dev.tidings.internal.run.SecondRun;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -34,7 +33,7 @@ public final class StableIds {
     private final List<Drawn> drawn = new ArrayList<>();
     private final Map<List<String>, Integer> counts = new HashMap<>();
     private @Nullable Origin origin;
-    private @Nullable SecondRun secondRun;
+    private String run = "";
 
     private record Drawn(List<String> kind, long position) {}
 
@@ -98,18 +97,11 @@ public final class StableIds {
     public void begin(@Nullable Origin next) {
         origin = next;
         keepFirst(0);
-        if (secondRun != null && next != null) secondRun.works(RunMark.workOf(next.names()));
-    }
+        }
 
-    /** Lets the messages of this transaction be compared with those of a lost run. */
-    public void compareBy(SecondRun run) {
-        secondRun = run;
-        run.begin();
-    }
-
-    /** @throws IllegalStateException if the messages differ from those of the lost run */
-    public void requireSameRun() {
-        if (secondRun != null) secondRun.requireSame();
+    /** Lets the next inboxes compare the messages of this transaction with those of an earlier run. */
+    public void mayRunAgain() {
+        run = RunMark.newRun();
     }
 
     /** Returns null without an origin. */
@@ -118,12 +110,8 @@ public final class StableIds {
         return origin == null ? null : RunMark.workOf(origin.names());
     }
 
-    boolean isSecondRun() {
-        return secondRun != null;
-    }
-
-    void made(Message<?> message, boolean isDerived) {
-        if (secondRun != null) secondRun.published(message, isDerived, position.getAsLong());
+    String run() {
+        return origin == null ? "" : run;
     }
 
     /** The ways in which a transaction stores data. Each counts its own ids. */
@@ -161,7 +149,6 @@ public final class StableIds {
 
     /** Takes back the ids that a rollback to this position has undone. */
     public void dropSince(long mark) {
-        if (secondRun != null) secondRun.dropSince(mark);
         while (!drawn.isEmpty() && drawn.getLast().position() >= mark) keepFirst(drawn.size() - 1);
     }
 

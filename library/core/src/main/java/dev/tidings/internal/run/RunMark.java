@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param cause a hash of the causation id
  * @param work a hash of the work that has stable ids, or one of the two constants
  * @param data a hash of the data
+ * @param run a random name if healing has fetched the cause, so that the work may have run before; otherwise empty
  */
-public record RunMark(String cause, String work, String data) {
+public record RunMark(String cause, String work, String data, String run) {
+
+    /** The reason of the dead letter for a message that contradicts another run of its work. */
+    public static final String DIFFERS = "differs-from-first-run";
 
     public static final String EXTENSION = "tidingsrun";
 
@@ -31,6 +36,7 @@ public record RunMark(String cause, String work, String data) {
     private static final int CAUSE = 12;
     private static final int WORK = RANDOM_ID.length();
     private static final int DATA = 10;
+    private static final int RUN = 6;
     public static final int LENGTH = CAUSE + WORK + DATA;
 
     /** Follows the mark of a message that may have been published before. */
@@ -39,12 +45,23 @@ public record RunMark(String cause, String work, String data) {
     /** The characters of a UUID that a stable id takes from its cause. */
     private static final int HIGH_BITS = 18;
 
-    public static RunMark of(@Nullable String causationId, String work, Record data) {
-        return new RunMark(causeOf(causationId == null ? "" : causationId), work, hex(DataHash.of(data), DATA));
+    public static RunMark of(@Nullable String causationId, String work, Record data, String run) {
+        var cause = hex(hash(causationId == null ? "" : causationId), CAUSE);
+        return new RunMark(cause, work, hex(DataHash.of(data), DATA), run);
     }
 
-    public static String causeOf(String causationId) {
-        return hex(hash(causationId), CAUSE);
+    public static String newRun() {
+        return hex(ThreadLocalRandom.current().nextLong(), RUN);
+    }
+
+    /** Returns what all messages of one piece of work have in common. */
+    public String origin() {
+        return cause + work;
+    }
+
+    /** Returns whether a repetition of the work publishes the same ids. */
+    public boolean hasStableIds() {
+        return !work.equals(RANDOM_ID) && !work.equals(CHOSEN_ID);
     }
 
     public static String workOf(List<String> names) {
@@ -53,10 +70,15 @@ public record RunMark(String cause, String work, String data) {
 
     /** Returns null if the text is no mark. */
     public static @Nullable RunMark read(@Nullable String text) {
-        if (text == null || text.length() < LENGTH) return null;
-        for (int i = 0; i < LENGTH; i++) if (!HexFormat.isHexDigit(text.charAt(i))) return null;
+        if (text == null) return null;
+        int digits = 0;
+        while (digits < text.length() && HexFormat.isHexDigit(text.charAt(digits))) digits++;
+        if (digits < LENGTH) return null;
         return new RunMark(
-                text.substring(0, CAUSE), text.substring(CAUSE, CAUSE + WORK), text.substring(CAUSE + WORK, LENGTH));
+                text.substring(0, CAUSE),
+                text.substring(CAUSE, CAUSE + WORK),
+                text.substring(CAUSE + WORK, LENGTH),
+                digits == LENGTH + RUN ? text.substring(LENGTH, digits) : "");
     }
 
     public static @Nullable RunMark on(Message<?> message) {
@@ -69,23 +91,19 @@ public record RunMark(String cause, String work, String data) {
         return cause != null && message.id().regionMatches(0, cause, 0, HIGH_BITS);
     }
 
-    /** Returns what an id has in common with the stable ids that follow from it. */
-    public static String stemOf(String id) {
-        return id.substring(0, Math.min(id.length(), HIGH_BITS));
-    }
-
-    /** Returns whether a repaired message has caused this one, whose first copy may be long ago. */
+    /** Returns whether a fetched message has caused this one, whose first copy may be long ago. */
     public static boolean mayBeRepeated(Message<?> message) {
         return message.extensions().getOrDefault(EXTENSION, "").endsWith(AGAIN);
     }
 
-    public String text(boolean mayBeRepeated) {
-        return mayBeRepeated ? this + AGAIN : toString();
+    /** Returns the value of the extension. */
+    public String text() {
+        return run.isEmpty() ? toString() : this + AGAIN;
     }
 
     @Override
     public String toString() {
-        return cause + work + data;
+        return cause + work + data + run;
     }
 
     private static String hex(long hash, int digits) {

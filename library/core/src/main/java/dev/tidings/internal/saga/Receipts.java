@@ -10,24 +10,15 @@ import dev.tidings.internal.store.InboxKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The deduplication of starts and replies in a service with stable ids. The state of a saga detects duplicates, so the
- * inbox only notes each message for the audit.
+ * The deduplication of starts and replies. The state of a saga detects duplicates, so the inbox only notes each message
+ * for healing.
  *
  * @param usual admits every copy
- * @param isInRepair whether a queue may still have repaired messages to handle
  */
-record Receipts(String queue, Deduplication usual, InboxMemory memory, Predicate<String> isInRepair)
-        implements Deduplication {
-
-    /** Repaired messages go first. A later start with the same key would begin the saga again, under another id. */
-    @Override
-    public boolean isReady() {
-        return !isInRepair.test(queue);
-    }
+record Receipts(String queue, Deduplication usual, InboxMemory memory) implements Deduplication {
 
     @Override
     public Admission admit(InboundMessage inbound, Message<?> message) throws Exception {

@@ -9,7 +9,6 @@ import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.handler.OtherVersionException;
 import dev.tidings.internal.monitoring.HandlerWatch;
-import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.store.DueWork;
 import dev.tidings.internal.store.KeptSaga;
@@ -32,7 +31,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +49,6 @@ public final class SagaEngine {
     private final SagaContexts contexts;
     private final VersionWaits.Parts waits;
     private final SagaTimers timers;
-    private final TimeOrderedIds ids;
     private final Map<String, SagaQueue> queues = new LinkedHashMap<>();
     private final Parts parts;
 
@@ -60,7 +57,6 @@ public final class SagaEngine {
      *
      * @param source of this application's messages
      * @param instances how many run on this store
-     * @param isInRepair whether a queue may still have repaired messages to handle
      */
     public record Parts(
             SagaStore store,
@@ -74,15 +70,12 @@ public final class SagaEngine {
             HandlerWatch watch,
             IntSupplier instances,
             InboxMemory memory,
-            Predicate<String> isInRepair,
             Environment environment) {}
 
     private SagaEngine(Collection<Saga<?>> definitions, Parts parts) {
         this.store = parts.store();
         this.parts = parts;
         this.clock = new SagaClock(parts.environment());
-        this.ids =
-                new TimeOrderedIds(parts.environment()::now, parts.environment().random());
         this.contexts =
                 new SagaContexts(store, parts.unitOfWork().interception().propagation(), parts.source());
         this.waits = new VersionWaits.Parts(parts.waits(), parts.views(), parts.format(), parts.types(), contexts);
@@ -92,8 +85,7 @@ public final class SagaEngine {
                 parts.format(),
                 clock,
                 parts.source(),
-                contexts,
-                parts.unitOfWork().hasStableIds());
+                contexts);
         for (var saga : definitions) add(SagaDefinition.of(saga), working, parts.environment());
         var waiting = sagas.values().stream()
                 .flatMap(versions -> versions.all().stream())
@@ -125,7 +117,7 @@ public final class SagaEngine {
         SagaRules.require(saga);
         var machine = new SagaMachine<>(saga, environment.random());
         sagas.computeIfAbsent(
-                        saga.name(), name -> new SagaVersions(name, store, contexts, parts.hasStableIds() ? null : ids))
+                        saga.name(), name -> new SagaVersions(name, store, contexts))
                 .add(new SagaProcess<>(saga, machine, new VersionWaits(saga, waits), waits.types(), parts));
     }
 
@@ -137,10 +129,7 @@ public final class SagaEngine {
     /** Returns the kind of one of these queues. */
     public QueueKind kindOf(String name, Deduplication usual) {
         var queue = requireNonNull(queues.get(name));
-        boolean keepsReceipts =
-                !queue.subscription().isOnce() && parts.unitOfWork().hasStableIds();
-        return new QueueKind(
-                keepsReceipts ? new Receipts(name, usual, parts.memory(), parts.isInRepair()) : usual, queue.rules());
+        return new QueueKind(queue.subscription().isOnce() ? usual : new Receipts(name, usual, parts.memory()), queue.rules());
     }
 
     /**

@@ -65,8 +65,7 @@ final class SagaProcess<S extends Record> {
             MessageFormat format,
             SagaClock clock,
             URI source,
-            SagaContexts contexts,
-            boolean hasStableIds) {}
+            SagaContexts contexts) {}
 
     SagaProcess(SagaDefinition<S> saga, SagaMachine<S> machine, VersionWaits waits, MessageTypes types, Parts parts) {
         this.saga = saga;
@@ -299,10 +298,8 @@ final class SagaProcess<S extends Record> {
         return new LocalSteps<S>(id, tx, (change, state) -> change.make(state, tx));
     }
 
-    private PublishOptions forCommand() {
-        return parts.hasStableIds()
-                ? PublishOptions.none().extension(ReturnAddress.REPEATS, "true")
-                : PublishOptions.none();
+    private static PublishOptions forCommand() {
+        return PublishOptions.none().extension(ReturnAddress.REPEATS, "true");
     }
 
     private void carryOut(SagaInstance<S> after, List<Effect> effects, Transaction tx) throws SQLException {

@@ -11,7 +11,6 @@ import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.handler.NothingToUndo;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.publish.StableIds;
-import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.saga.Saga;
@@ -47,15 +46,13 @@ final class SagaVersions {
     private final String name;
     private final SagaStore store;
     private final SagaContexts contexts;
-    private final @Nullable TimeOrderedIds ids; // null if ids are stable
     private final TreeMap<Integer, SagaProcess<?>> versions = new TreeMap<>();
 
-    SagaVersions(String name, SagaStore store, SagaContexts contexts, @Nullable TimeOrderedIds ids) {
+    SagaVersions(String name, SagaStore store, SagaContexts contexts) {
         this.name = name;
         this.store = store;
         this.contexts = contexts;
-        this.ids = ids;
-    }
+        }
 
     void add(SagaProcess<?> process) {
         if (versions.putIfAbsent(process.saga().version(), process) != null)
@@ -147,9 +144,7 @@ final class SagaVersions {
             Executor logging)
             throws Exception {
         if (newest.ownSubtypes().skips(message)) return;
-        var id = ids != null
-                ? ids.next()
-                : StableIds.Origin.ofMessage("saga " + name, message)
+        var id = StableIds.Origin.ofMessage("saga " + name, message)
                         .idOf(List.of(String.valueOf(start.key().apply(message.data()))));
         if (!newest.ownSubtypes().marking(() -> newest.begin(id, start, message, tx))) {
             newest.waits().requireSameScope(String.valueOf(start.key().apply(message.data())), message, tx);

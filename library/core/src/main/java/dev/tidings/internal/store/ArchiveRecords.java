@@ -1,53 +1,127 @@
 package dev.tidings.internal.store;
 
-import dev.tidings.Ordering;
-import dev.tidings.internal.broker.Routing;
+import dev.tidings.spi.OutgoingMessage;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
-import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The store's archive. Each call is a transaction of its own. Thread-safe. */
+/**
+ * The store's archive of sent messages (ADR 57). The position of a message is the database's time at which it was
+ * archived. Each call is a transaction of its own. Thread-safe.
+ */
 public interface ArchiveRecords {
 
-    /** Keeps the archive on. Returns whether all running instances have stable ids. */
-    boolean report(String instance, URI source, ArchiveSettings settings, List<Queue> queues);
+    /** Younger messages are not listed. Most of them are still on their way. */
+    Duration SETTLES = Duration.ofSeconds(10);
+
+    /** A page reads so many messages, and further ones with the same position as the last. */
+    int PAGE = 1_000;
 
     /**
-     * Stores where this instance runs. It follows a report.
+     * Stores the settings. One running instance also takes the new messages into the {@link View}, and does a step of
+     * the {@link #upkeep}.
      *
-     * @param binds by queue, whether Tidings makes its bindings
+     * @return null for the other instances
      */
-    void locate(Routing.@Nullable Identity broker, Map<String, Boolean> binds);
+    @Nullable
+    View report(String instance, URI source, ArchiveSettings settings);
 
-    /** Deletes some old messages, and returns their number. Empty if the archive is off and has none. */
-    OptionalInt upkeep();
+    /** Deletes some old messages, and blanks some erased ones. Returns whether more are due. */
+    boolean upkeep();
 
-    /** Returns the queues with repaired messages that wait for their first attempt, or are in it. */
-    Set<String> queuesInRepair();
-
-    /** Adds messages that have bypassed the outbox. A repeated call adds none twice. */
+    /** Adds messages that have bypassed the outbox. */
     void add(List<Direct> messages);
 
-    /** The meaning of a queue's entries in the inbox. */
-    enum Evidence {
-        INBOX,
-        RECEIPTS,
-        NONE
-    }
+    /** Raises the highest positions from which a queue has asked, by pattern. Returns those from before. */
+    Map<String, Instant> note(Source source, Map<String, Instant> reached);
 
-    record Queue(String name, Evidence evidence, Ordering ordering, boolean takesLists, Progress progress) {}
+    /** Returns the promised messages of a source in one page that follows a position. */
+    Page list(Source source, Instant after, Instant until);
+
+    /** Returns the messages that still have their bodies. */
+    List<OutgoingMessage> bodiesOf(List<Row> rows);
 
     /**
-     * @param behind no message on the broker or in this instance is older; null if that is unknown
-     * @param consumers the consumers that may hold messages which the broker does not count
+     * The messages that a queue gets from one exchange.
+     *
+     * @param exchange empty for those that go straight to the queue
      */
-    record Progress(boolean isBound, @Nullable Duration behind, int consumers) {
-        public static final Progress UNKNOWN = new Progress(false, null, 0);
+    record Source(String exchange, String queue) {
+
+        /** Returns the exchange for the answers. Its name lets the broker's rights decide who sees a body. */
+        public String again() {
+            return (exchange.isEmpty() ? queue : exchange) + ".again";
+        }
+    }
+
+    /**
+     * @param until no message can appear up to this position any more
+     * @param readers those that have asked lately
+     * @param isBusy whether the upkeep has more to do
+     */
+    record View(
+            UUID id,
+            List<String> publishers,
+            Instant now,
+            Instant until,
+            List<History> types,
+            List<Source> readers,
+            boolean isBusy) {}
+
+    /**
+     * What the archive has of one type.
+     *
+     * @param queue empty unless the exchange is
+     * @param first the position of its first message
+     * @param lostUntil the position of the last deleted message; the epoch if the type is older than the archive, and
+     *     null if no message is gone
+     * @param hasUnrouted whether preview 6 has kept some of its events, because no queue took them
+     */
+    record History(
+            String exchange,
+            String queue,
+            String type,
+            Instant first,
+            @Nullable Instant lostUntil,
+            boolean hasUnrouted) {
+
+        public boolean isOf(Source source) {
+            return exchange.equals(source.exchange()) && (!exchange.isEmpty() || queue.equals(source.queue()));
+        }
+    }
+
+    /** @param until the position up to which the page has read */
+    record Page(List<Row> rows, Instant until) {}
+
+    /**
+     * An archived message without its body.
+     *
+     * @param bytes the size of the body; -1 if it is gone
+     */
+    record Row(
+            Key key,
+            Instant createdAt,
+            String routingKey,
+            boolean mustRoute,
+            Identity message,
+            int bytes, @Nullable Line line) {}
+
+    /** The subject of a message, and whether a link tells its order. */
+    record Line(String subject, boolean isLinked) {}
+
+    record Identity(String source, String id, String type, Instant time) {}
+
+    record Key(Instant position, int lane, long id) {
+
+        /** The lane of an event that preview 6 has kept because no queue took it. */
+        public static final int UNROUTED = -2;
+
+        /** The same, if a newer event of its route has reached a queue since. */
+        public static final int UNROUTED_AND_OVERTAKEN = -3;
     }
 
     /** @param number rises with each message of the instance */

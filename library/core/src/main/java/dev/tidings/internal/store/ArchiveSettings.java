@@ -7,13 +7,27 @@ import dev.tidings.spi.MessageTypes;
 import java.time.Duration;
 import java.util.List;
 
-/** @param withoutBodies the names of the types of which only the ids are kept */
-public record ArchiveSettings(Duration retention, List<String> withoutBodies) {
+/**
+ * @param withoutBodies the names of the types of which only the ids are kept
+ * @param mostBytes the limit of its disk space
+ */
+public record ArchiveSettings(Duration retention, List<String> withoutBodies, long mostBytes) {
+
+    public static final ArchiveSettings DEFAULT = new ArchiveSettings(Duration.ofDays(7), List.of(), 2L << 30);
 
     public ArchiveSettings {
         if (retention.toDays() < 1 || retention.toDays() > 365)
             throw new ConfigurationException("The archive's retention is " + retention + "; it must be 1 to 365 days.");
         withoutBodies = List.copyOf(withoutBodies);
+    }
+
+    /** Returns settings without a limit of the size, because a person has chosen the time. */
+    public ArchiveSettings keeping(Duration time) {
+        return new ArchiveSettings(time, withoutBodies, Long.MAX_VALUE);
+    }
+
+    public ArchiveSettings withoutBodiesOf(List<String> types) {
+        return new ArchiveSettings(retention, types, mostBytes);
     }
 
     /** A misspelt name would keep the bodies that it should exclude. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param handled whether another copy took effect before the claim
  * @param awaitingVersion how long the message has waited for another version of the application; null if it does not
  * @param isOverdue whether it has stopped waiting for a predecessor that has not come
+ * @param isReplayed whether a person has replayed it
  */
 public record Claimed(
         long id,
@@ -25,7 +26,8 @@ public record Claimed(
         int deaths,
         boolean handled,
         @Nullable Duration awaitingVersion,
-        boolean isOverdue) {
+        boolean isOverdue,
+        boolean isReplayed) {
 
     public Claimed {
         requireNonNull(message, "message");
@@ -39,7 +41,7 @@ public record Claimed(
             int deaths,
             boolean handled,
             @Nullable Duration awaitingVersion) {
-        this(id, token, message, attempts, deaths, handled, awaitingVersion, false);
+        this(id, token, message, attempts, deaths, handled, awaitingVersion, false, false);
     }
 
     /** Returns whether this is the first attempt at a linked event that has only waited for its predecessor. */

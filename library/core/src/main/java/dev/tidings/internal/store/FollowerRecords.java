@@ -1,10 +1,12 @@
 package dev.tidings.internal.store;
 
+import dev.tidings.spi.store.Failure;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,32 @@ public interface FollowerRecords {
      * @return whether a message of the subject has become due
      */
     boolean store(List<Follower> followers) throws SQLException;
+
+    /** The header of a message that healing has fetched. Its value is {@link #AGAIN} if its handler has run before. */
+    String FETCHED = "tidings-fetched";
+
+    String AGAIN = "again";
+
+    /** The reason of the dead letter for a message whose body the publisher cannot give. A real copy replaces it. */
+    String BODY_GONE = "body-gone";
+
+    /** @param parked the reason for a dead letter; null if the message must be handled */
+    record Fetched(Follower follower, @Nullable Failure parked) {}
+
+    /**
+     * Stores messages of one queue that healing has fetched, as {@link #store} does. Those that block nothing are due at
+     * once. A follower that was parked for want of one of them waits for it again.
+     */
+    void storeFetched(List<Fetched> messages) throws SQLException;
+
+    /** Counts the fetched messages that have not failed, up to a limit. Returns 0 if none of them can run. */
+    int fetchedBacklog(String queue, int limit) throws SQLException;
+
+    /** Returns those of the ids that unreadable messages of a queue have on the transport. */
+    Set<String> unreadable(String queue, Collection<String> ids) throws SQLException;
+
+    /** Ends the waits of less than a minute, for the events of some publishers that are older than a stamp. */
+    void endShortWaits(String queue, Collection<String> publishers, long stamp) throws SQLException;
 
     /** Makes the followers of these subjects due whose predecessors are done. Returns whether there were any. */
     boolean wake(String queue, Collection<String> subjects) throws SQLException;

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +39,19 @@ public interface Inbox {
     /**
      * Remembers messages in the transaction that handled them. Waits for another transaction that adds the same.
      *
-     * @param marks the {@code RunMark} of a message by its id, for the repair
+     * @param marks the {@code RunMark} of a message by its id
      * @return false if one of them was known; the transaction must be rolled back
      */
     boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException;
+
+    /** @param mark the text of its {@code RunMark} */
+    record Marked(String source, String id, String mark) {}
+
+    /** Returns the entries of a consumer whose marks have one of these origins. A message may have several. */
+    List<Marked> markedWith(String consumer, Collection<String> origins) throws SQLException;
+
+    /** Returns whether a consumer has an entry whose mark names a run. */
+    boolean hasNamedRuns(String consumer) throws SQLException;
 
     /** Returns the keys whose messages it knows only with times that are further away than the tolerance. */
     List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException;

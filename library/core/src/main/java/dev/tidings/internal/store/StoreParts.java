@@ -5,13 +5,12 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.broker.BrokerNotes;
-import dev.tidings.internal.broker.TopologyRecords;
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.spi.store.Store;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a store, as the engines use them. Thread-safe. PostgreSQL and the store in memory pass
@@ -103,13 +102,8 @@ public interface StoreParts extends Store {
     /** Returns the notes on the service's queues. */
     BrokerNotes notes();
 
-    /** Returns the record of the broker's queues and exchanges. Null in memory, where a broker loses none. */
-    @Nullable
-    TopologyRecords topology();
-
-    /** Returns the record of events that reach no queue. Null in memory. */
-    @Nullable
-    RouteRecords routes();
+    /** Returns the cursors of the queues into the archives of their publishers. */
+    CursorRecords cursors();
 
     /** Returns the archive of sent messages. */
     ArchiveRecords archive();

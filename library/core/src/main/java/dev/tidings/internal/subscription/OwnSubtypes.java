@@ -48,7 +48,7 @@ public final class OwnSubtypes {
     /** Runs work whose messages count as caused by the handler. */
     public <R extends @Nullable Object> R marking(Callable<R> work) throws Exception {
         if (inherited.isEmpty()) return work.call();
-        return CauseMarks.<R>around(List.of(), () -> {
+        return CauseMarks.<R>around(CauseMarks.queue(), List.of(), () -> {
             CauseMarks.add(mark);
             return work.call();
         });

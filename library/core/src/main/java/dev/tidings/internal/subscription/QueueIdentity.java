@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param formerly empty if the application says that there is none; null if it says nothing
  * @param origins empty unless an annotation has the name as a literal. Any other name may differ by instance
  * @param isShared whether services with other stores may read the queue
+ * @param heals false if the application gives up what the broker loses
  */
-public record QueueIdentity(@Nullable Set<String> formerly, Set<Origin> origins, boolean isShared) {
-    static final QueueIdentity UNKNOWN = new QueueIdentity(null, Set.of(), false);
+public record QueueIdentity(@Nullable Set<String> formerly, Set<Origin> origins, boolean isShared, boolean heals) {
+    static final QueueIdentity UNKNOWN = new QueueIdentity(null, Set.of(), false, true);
 
     /**
      * A class with an annotation that has the queue's name as a literal.
@@ -27,7 +28,7 @@ public record QueueIdentity(@Nullable Set<String> formerly, Set<Origin> origins,
     QueueIdentity and(QueueIdentity other) {
         var former =
                 formerly == null ? other.formerly : other.formerly == null ? formerly : union(formerly, other.formerly);
-        return new QueueIdentity(former, union(origins, other.origins), isShared || other.isShared);
+        return new QueueIdentity(former, union(origins, other.origins), isShared || other.isShared, heals && other.heals);
     }
 
     private static <T> Set<T> union(Set<T> some, Set<T> others) {

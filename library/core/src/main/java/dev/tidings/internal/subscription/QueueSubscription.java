@@ -311,17 +311,22 @@ public final class QueueSubscription implements Subscription {
         for (var former : queues)
             if (!Correlation.isValidId(former) || former.equals(queue))
                 throw invalid("formerly needs the name of another queue, not '" + LogText.of(former) + "'.");
-        return with(new QueueIdentity(Set.copyOf(List.of(queues)), Set.of(), false));
+        return with(new QueueIdentity(Set.copyOf(List.of(queues)), Set.of(), false, true));
     }
 
     @Override
     public QueueSubscription shared() {
-        return with(new QueueIdentity(null, Set.of(), true));
+        return with(new QueueIdentity(null, Set.of(), true, true));
+    }
+
+    @Override
+    public QueueSubscription withoutHealing() {
+        return with(new QueueIdentity(null, Set.of(), false, false));
     }
 
     /** Says that an annotation has the queue's name as a literal, so that each instance of this version has that name. */
     public QueueSubscription namedIn(QueueIdentity.Origin origin) {
-        return with(new QueueIdentity(null, Set.of(origin), false));
+        return with(new QueueIdentity(null, Set.of(origin), false, true));
     }
 
     private QueueSubscription with(QueueIdentity more) {

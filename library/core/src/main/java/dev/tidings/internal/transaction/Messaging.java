@@ -9,19 +9,16 @@ import dev.tidings.internal.publish.MessageFactory;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.PublishedTypes;
 import dev.tidings.internal.publish.Requests;
-import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.store.StoreParts;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PendingBatch;
-import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.monitoring.MessageTracing;
 import java.net.URI;
 import java.sql.Connection;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** The entry point of this package: creates publishers and units of work. Thread-safe. */
@@ -56,11 +53,6 @@ public final class Messaging {
     /** Call it before the first message. */
     public void limitTo(Limits limits) {
         factory.limitTo(limits);
-    }
-
-    /** Call it before the first message. */
-    public void reportVerdictsTo(BiConsumer<PendingMessage, PublishOutcome> verdicts) {
-        publisher.reportVerdictsTo(verdicts);
     }
 
     /** Returns a publisher that sends directly to the broker. */

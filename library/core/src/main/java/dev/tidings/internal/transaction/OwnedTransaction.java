@@ -354,9 +354,8 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         mustCommit = !hasFailed();
     }
 
-    /** Refuses a commit that PostgreSQL would turn into a rollback, or that differs from a lost one. Call it last. */
+    /** Refuses a commit that PostgreSQL would turn into a rollback. */
     public void requireNoFailedStatement() {
-        ids.requireSameRun();
         if ((hasWritten() || mustCommit) && hasFailed())
             throw new IllegalStateException("A statement has failed, but the work continued. Nothing was committed."
                     + " To go on after an error, roll back to a savepoint.");

@@ -64,10 +64,6 @@ public final class UnitOfWork implements UsedKeys.Holder {
         return !transactions.equals(ofBookkeeping);
     }
 
-    public boolean hasStableIds() {
-        return factory.hasStableIds();
-    }
-
     public int poolSize() {
         return transactions.poolSize();
     }
@@ -102,7 +98,6 @@ public final class UnitOfWork implements UsedKeys.Holder {
             if (lease != null) owner.runUnder(lease);
             try {
                 R value = lease == null ? work.run(batch) : lease.inTime(begun, shared != null, () -> work.run(batch));
-                if (!(shared instanceof OwnedTransaction)) owner.ids().requireSameRun();
                 if (shared != null) {
                     if (lease != null) owner.handlerReturned();
                     return value;

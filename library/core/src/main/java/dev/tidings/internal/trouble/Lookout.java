@@ -70,8 +70,6 @@ public final class Lookout {
             }
         // The status of the connection tells of a broker that does not answer.
         if (ofQueues.await(deadline) instanceof Reading.Told(var troubles)) all.addAll(troubles);
-        // The store has the others, unless the service has none or cannot write to it.
-        work.changes().get().stream().filter(TroubleKind.TOPOLOGY_LOST::is).forEach(each -> addIfNew(all, each));
         // These come from the brokers of sinks.
         work.changes().get().stream()
                 .filter(each -> TroubleKind.PARTITIONS_CHANGED.is(each) || TroubleKind.REPLICAS_FEW.is(each))
@@ -135,8 +133,7 @@ public final class Lookout {
                     BINDING_LEFT,
                     QUEUE_SHARED,
                     RISKY_SETUP,
-                    POOL_HELD,
-                    SINK_FAILS -> work.changes().get().stream().filter(kind::is);
+                    POOL_HELD, SINK_FAILS, HEALING_REFUSED -> work.changes().get().stream().filter(kind::is);
             case BROKER_REFUSES ->
                 broker.conditions().stream()
                         .map(each -> kind.at(each.about(), 1, each.reason() + ". " + each.remedy()));

@@ -9,7 +9,6 @@ public enum Page {
     FLOW,
     QUEUE,
     LEFTOVERS,
-    UNROUTED,
     /** The page of the queue, the projection or the recurring message that a handler belongs to. */
     HANDLER,
     DEAD_LETTERS,
@@ -31,7 +30,6 @@ public enum Page {
             case FLOW -> "flow";
             case QUEUE -> service.isEmpty() ? "flow" : with(with("flow/queue", "service", service), "queue", name);
             case LEFTOVERS -> with("flow/leftovers", "service", service);
-            case UNROUTED -> with("flow/unrouted", "service", service);
             case HANDLER -> ofHandler(service, name);
             case DEAD_LETTERS -> with(with("failed", "service", service), "queue", name);
             case RETRIES -> with(with("failed/retries", "service", service), "queue", name);

@@ -72,13 +72,6 @@ public enum TroubleKind {
             "A publisher has lost changes that others have got",
             faces("lostChanges", "ChangesLost", Page.AUDIT)),
 
-    TOPOLOGY_LOST(
-            ERROR,
-            STORE,
-            "The broker has lost a queue or an exchange",
-            faces("lostTopology", "TopologyLost", Page.AUDIT)),
-    EVENTS_UNROUTED(
-            WARNING, STORE, "Events reach no queue any more", faces("unroutedEvents", "EventsUnrouted", Page.UNROUTED)),
     QUEUE_UNCONSUMED(
             ERROR, BROKER, "Nobody consumes a queue", faces("unconsumedQueues", "SubscriptionAbsent", Page.QUEUE)),
     BROKER_DEAD_LETTERS(
@@ -121,6 +114,8 @@ public enum TroubleKind {
     QUEUE_LEFT(WARNING, INSTANCE, "A queue is left over", faces("leftQueues", "LeftOver", Page.LEFTOVERS)),
     BINDING_LEFT(WARNING, INSTANCE, "A binding is left over", faces("leftBindings", "LeftOver", Page.LEFTOVERS)),
     RISKY_SETUP(WARNING, INSTANCE, "A setup puts messages at risk", faces("riskySetups", "RiskySetup", Page.FLOW)),
+    HEALING_REFUSED(
+            WARNING, INSTANCE, "The broker's rights prevent healing", faces("healing", "HealingRefused", Page.AUDIT)),
     BROKER_REFUSES(ERROR, INSTANCE, "The broker refuses a service", faces("conditions", "BrokerRefuses", Page.FLOW)),
     BROKER_BLOCKED(ERROR, INSTANCE, "The broker takes no messages", faces("reason", "BrokerBlocked", Page.FLOW)),
     BROKER_DISCONNECTED(

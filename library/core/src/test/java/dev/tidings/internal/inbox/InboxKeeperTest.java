@@ -13,6 +13,7 @@ import java.net.URI;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -91,6 +92,16 @@ class InboxKeeperTest {
         @Override
         public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<Marked> markedWith(String consumer, Collection<String> origins) {
+            return List.of();
+        }
+
+        @Override
+        public boolean hasNamedRuns(String consumer) {
+            return false;
         }
 
         @Override

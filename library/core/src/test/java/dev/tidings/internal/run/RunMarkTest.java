@@ -25,7 +25,7 @@ class RunMarkTest {
     private static String dataOf(String name, List<String> tags, String price) {
         var line = new Line(new BigDecimal(price), Optional.of(DayOfWeek.MONDAY));
         var order = new Order("7", name, new LinkedHashSet<>(tags), Map.of("a", line), Instant.EPOCH);
-        return RunMark.of("cause", RunMark.workOf(List.of("message", "billing")), order)
+        return RunMark.of("cause", RunMark.workOf(List.of("message", "billing")), order, "")
                 .toString();
     }
 
@@ -64,10 +64,10 @@ class RunMarkTest {
     void an_object_that_refers_to_itself_or_cannot_be_read_still_has_a_mark() {
         var basket = new Basket();
         for (int i = 0; i < 3; i++) basket.items.add(new Wrapped(basket));
-        var before = RunMark.of("cause", RunMark.RANDOM_ID, new Wrapped(basket));
+        var before = RunMark.of("cause", RunMark.RANDOM_ID, new Wrapped(basket), "");
 
         basket.items.add("one more");
 
-        assertThat(RunMark.of("cause", RunMark.RANDOM_ID, new Wrapped(basket))).isNotEqualTo(before);
+        assertThat(RunMark.of("cause", RunMark.RANDOM_ID, new Wrapped(basket), "")).isNotEqualTo(before);
     }
 }

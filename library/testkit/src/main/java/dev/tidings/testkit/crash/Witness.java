@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -137,6 +138,16 @@ final class Witness implements Wiring, SimulatedStore.Commits {
             public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
                     throws SQLException {
                 return sound.add(transaction, keys, marks);
+            }
+
+            @Override
+            public List<Marked> markedWith(String consumer, Collection<String> origins) throws SQLException {
+                return sound.markedWith(consumer, origins);
+            }
+
+            @Override
+            public boolean hasNamedRuns(String consumer) throws SQLException {
+                return sound.hasNamedRuns(consumer);
             }
 
             @Override

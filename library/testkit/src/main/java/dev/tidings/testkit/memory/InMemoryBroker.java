@@ -81,6 +81,12 @@ public final class InMemoryBroker implements BrokerFixture {
         return queues.containsKey(queue);
     }
 
+    /** Deletes the waiting messages of a queue, as a purge does. Returns their number. */
+    public synchronized int purge(String queue) {
+        var found = queues.get(queue);
+        return found == null ? 0 : found.purge();
+    }
+
     synchronized boolean isRunning() {
         return running;
     }

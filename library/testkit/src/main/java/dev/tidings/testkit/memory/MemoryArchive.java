@@ -1,99 +1,150 @@
 package dev.tidings.testkit.memory;
 
-import dev.tidings.deadletter.UnhandledFilter;
-import dev.tidings.internal.broker.Routing;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
 import dev.tidings.internal.store.ArchiveRecords;
 import dev.tidings.internal.store.ArchiveSettings;
-import dev.tidings.internal.store.OutboxRecord;
+import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.PendingMessage;
-import dev.tidings.testkit.memory.MemoryUnhandledRow.State;
+import dev.tidings.spi.OutgoingMessage;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
-import java.util.Queue;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The archive in memory. Guarded by the database. */
+/** The archive in memory. It has no limit of its size, and erases nothing. Guarded by the database. */
 final class MemoryArchive implements ArchiveRecords {
-
-    /** The archive turns off when no instance has had the setting for this time. */
-    private static final Duration STAYS_ON = Duration.ofMinutes(10);
 
     private final MemoryDatabase database;
     private final MemoryLanes lanes;
-    private final MemoryUnhandled unhandled;
-    private final Map<String, Instant> reports = new HashMap<>();
-    private final Set<String> queues = new HashSet<>();
-    private final Map<Object, Archived> messages = new LinkedHashMap<>();
-    private @Nullable Duration retention;
+    private final TreeMap<Instant, Archived> messages = new TreeMap<>();
+    private final Map<List<String>, History> types = new LinkedHashMap<>();
+    private final Map<Source, Map<String, Instant>> readers = new LinkedHashMap<>();
+    private final Set<String> publishers = new LinkedHashSet<>();
+    private ArchiveSettings settings = ArchiveSettings.DEFAULT;
 
-    MemoryArchive(MemoryDatabase database, MemoryLanes lanes, MemoryUnhandled unhandled) {
+    /** Follows from the first report, so that a standby has the same. */
+    private @Nullable UUID id;
+
+    private Instant last = Instant.EPOCH;
+
+    MemoryArchive(MemoryDatabase database, MemoryLanes lanes) {
         this.database = database;
         this.lanes = lanes;
-        this.unhandled = unhandled;
     }
 
-    private record Archived(PendingMessage message, Instant sentAt) {}
+    private record Archived(Row row, OutgoingMessage message) {
+
+        List<String> type() {
+            var exchange = message.exchange();
+            return List.of(exchange, exchange.isEmpty() ? message.routingKey() : "", row.message().type());
+        }
+    }
 
     @Override
-    public boolean report(String instance, URI source, ArchiveSettings settings, List<Queue> own) {
-        return database.guarded(() -> {
-            reports.put(instance, database.now());
-            retention = settings.retention();
-            for (var each : own) queues.add(each.name());
-            return reports.keySet().containsAll(lanes.living().keySet());
+    public @Nullable View report(String instance, URI source, ArchiveSettings given) {
+        return database.<@Nullable View>guarded(() -> {
+            settings = given;
+            publishers.add(source.toString());
+            if (id == null) id = UUID.nameUUIDFromBytes(source.toString().concat(instance.substring(instance.lastIndexOf('/') + 1)).getBytes(UTF_8));
+            if (lanes.living().keySet().stream().anyMatch(other -> other.compareTo(instance) < 0)) return null;
+            upkeep();
+            var now = database.now().truncatedTo(ChronoUnit.MICROS);
+            var until = now.minus(SETTLES);
+            var sealed = types.values().stream().filter(each -> !each.first().isAfter(until));
+            return new View(id, List.copyOf(publishers), now, until, sealed.toList(), List.copyOf(readers.keySet()), false);
         });
     }
 
-    /** Keeps nothing, because only the operator's audit reads it, in PostgreSQL. */
     @Override
-    public void locate(Routing.@Nullable Identity broker, Map<String, Boolean> binds) {}
-
-    @Override
-    public OptionalInt upkeep() {
-        return database.guarded(() -> {
-            if (retention == null) return OptionalInt.empty();
-            var cutoff = database.now().minus(retention).truncatedTo(ChronoUnit.HOURS);
-            int before = messages.size();
-            messages.values().removeIf(each -> each.sentAt().isBefore(cutoff));
-            if (!isOn()) queues.clear();
-            if (!isOn() && messages.isEmpty()) retention = null;
-            return OptionalInt.of(before - messages.size());
+    public boolean upkeep() {
+        database.change(() -> {
+            var old = messages.headMap(database.now().minus(settings.retention()).truncatedTo(ChronoUnit.HOURS), true);
+            old.forEach((position, gone) -> types.computeIfPresent(
+                    gone.type(),
+                    (key, type) -> new History(type.exchange(), type.queue(), type.type(), type.first(), position, false)));
+            old.clear();
         });
-    }
-
-    private boolean isOn() {
-        return reports.values().stream().anyMatch(at -> at.plus(STAYS_ON).isAfter(database.now()));
-    }
-
-    @Override
-    public Set<String> queuesInRepair() {
-        return database.guarded(() -> unhandled
-                .rows(UnhandledFilter.ALL.reason("repaired"))
-                .filter(row -> row.state == State.RETRY && queues.contains(row.queue()))
-                .map(MemoryUnhandledRow::queue)
-                .collect(Collectors.toSet()));
+        return false;
     }
 
     @Override
     public void add(List<Direct> sent) {
         database.change(() -> {
-            for (var each : sent) messages.putIfAbsent(each.number(), new Archived(each.message(), database.now()));
+            for (var each : sent) if (each.isPromised()) add(each.message(), each.sentAt());
         });
     }
 
     /** Copies a row that has left the outbox. */
     void sent(MemoryRow row) {
-        if (isOn())
-            messages.put(new OutboxRecord.Key(row.lane(), row.id()), new Archived(row.pending(), database.now()));
+        add(row.pending(), row.createdAt());
+    }
+
+    private void add(PendingMessage pending, Instant createdAt) {
+        var message = pending.message();
+        var properties = message.properties();
+        last = Collections.max(List.of(database.now().truncatedTo(ChronoUnit.MICROS), last.plus(1, ChronoUnit.MICROS)));
+        var identity = new Identity(
+                String.valueOf(properties.appId()),
+                String.valueOf(properties.messageId()),
+                String.valueOf(properties.type()),
+                requireNonNullElse(properties.timestamp(), createdAt));
+        var link = EventLink.in(properties);
+        var row = new Row(
+                new Key(last, 0, 0), link == null ? createdAt : link.own().time(),
+                message.routingKey(),
+                pending.mustRoute(),
+                identity,
+                settings.withoutBodies().contains(identity.type()) ? -1 : message.body().length,
+                pending.subject() == null ? null : new Line(pending.subject(), link != null));
+        var archived = new Archived(row, message);
+        messages.put(last, archived);
+        if (!message.exchange().isEmpty() || pending.mustRoute())
+            types.computeIfAbsent(archived.type(), key -> new History(key.get(0), key.get(1), key.get(2), last, null, false));
+    }
+
+    @Override
+    public Map<String, Instant> note(Source source, Map<String, Instant> reached) {
+        return database.guarded(() -> {
+            var before = Map.copyOf(readers.getOrDefault(source, Map.of()));
+            reached.forEach((pattern, position) -> readers.computeIfAbsent(source, none -> new HashMap<>())
+                    .merge(pattern, position, BinaryOperator.maxBy(Comparator.naturalOrder())));
+            return before;
+        });
+    }
+
+    @Override
+    public Page list(Source source, Instant after, Instant until) {
+        return database.guarded(() -> {
+            var page = messages.subMap(after, false, until, true).values().stream()
+                    .limit(PAGE)
+                    .toList();
+            var own = page.stream()
+                    .filter(each -> each.message().exchange().equals(source.exchange())
+                            && (!source.exchange().isEmpty() || each.row().routingKey().equals(source.queue())))
+                    .map(Archived::row);
+            return new Page(own.toList(), page.size() < PAGE ? until : page.getLast().row().key().position());
+        });
+    }
+
+    @Override
+    public List<OutgoingMessage> bodiesOf(List<Row> rows) {
+        return database.guarded(() -> rows.stream()
+                .map(row -> messages.get(row.key().position()))
+                .filter(each -> each != null && each.row().bytes() >= 0)
+                .map(Archived::message)
+                .toList());
     }
 }

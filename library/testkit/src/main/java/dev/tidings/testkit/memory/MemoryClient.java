@@ -6,9 +6,11 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.UnavailableException;
+import dev.tidings.internal.broker.CreatedQueues;
 import dev.tidings.internal.broker.DeclaredTypes;
 import dev.tidings.internal.broker.HostedService;
 import dev.tidings.internal.broker.LocalDelivery;
+import dev.tidings.internal.broker.PlainSideChannel;
 import dev.tidings.internal.broker.Prefetches;
 import dev.tidings.internal.broker.QueueAdmin;
 import dev.tidings.internal.broker.QueueReaders;
@@ -54,8 +56,7 @@ final class MemoryClient implements Broker {
             new Turns(),
             LocalDelivery.NEVER,
             DeclaredTypes.IGNORED,
-            HostedService.Host.INDIFFERENT,
-            null);
+            HostedService.Host.INDIFFERENT, new PlainSideChannel(this), new CreatedQueues());
     /**
      * Not from {@code Executors}: they register their executors with a cleaner, whose lock all simulations in a JVM
      * share.
@@ -273,6 +274,7 @@ final class MemoryClient implements Broker {
         synchronized (broker) {
             if (!isUp()) return;
             declared.forEach((topology, done) -> {
+                for (var queue : topology.queues()) if (!broker.isDeclared(queue)) admin.created().add(queue);
                 broker.declare(topology);
                 done.complete(null);
             });

@@ -14,6 +14,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The followers among the unhandled messages in memory, by the rules of the PostgreSQL store. Thread-safe. */
@@ -47,6 +50,66 @@ final class MemoryFollowers implements FollowerRecords {
         if (predecessor == null || !mustAwait(follower.message(), predecessor)) return;
         row.predecessorId = predecessor.id();
         row.waitsUntil = database.now().plus(follower.patience());
+    }
+
+    @Override
+    public void storeFetched(List<Fetched> messages) {
+        database.change(() -> {
+            for (var each : messages) {
+                var message = each.follower().message();
+                var row = message.blocks() ? null : unhandled.insert(message);
+                var parked = each.parked();
+                if (message.blocks()) store(each.follower());
+                else if (row != null && parked != null) row.failed(parked, database.now());
+                else if (row != null) row.dueAt(database.now());
+            }
+            for (var each : messages) if (each.follower().message().blocks()) afterFetch(each.follower().message());
+        });
+    }
+
+    private void afterFetch(UnhandledMessage event) {
+        var subject = requireNonNull(event.subject());
+        var id = requireNonNull(event.key()).id();
+        unhandled
+                .chain(event.queue(), subject)
+                .filter(row -> row.state == MemoryUnhandledRow.State.DEAD && id.equals(row.predecessorId))
+                .filter(row -> requireNonNull(row.failure).reason().equals("predecessor-missing"))
+                .forEach(MemoryUnhandledRow::waitsAgain);
+        unhandled.next(event.queue(), subject);
+    }
+
+    @Override
+    public int fetchedBacklog(String queue, int limit) {
+        return database.guarded(() -> {
+            var fetched = rowsOf(queue)
+                    .filter(row -> row.failure == null && row.message.incoming().properties().text(FETCHED) != null)
+                    .toList();
+            boolean canRun = fetched.stream().anyMatch(row -> row.state == MemoryUnhandledRow.State.RETRY);
+            return canRun ? Math.min(limit, fetched.size()) : 0;
+        });
+    }
+
+    @Override
+    public Set<String> unreadable(String queue, Collection<String> ids) {
+        return database.guarded(() -> rowsOf(queue)
+                .filter(row -> row.message.key() == null)
+                .map(row -> String.valueOf(row.message.incoming().properties().messageId()))
+                .filter(ids::contains)
+                .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public void endShortWaits(String queue, Collection<String> publishers, long stamp) {
+        database.change(() -> endWaits(queue, row -> requireNonNull(row.waitsUntil).isBefore(row.cameAt.plusSeconds(60))
+                && publishers.contains(row.message.place().publisher())
+                && row.message.place().stamp() < stamp));
+    }
+
+    private int endWaits(String queue, Predicate<MemoryUnhandledRow> which) {
+        var ended = rowsOf(queue).filter(row -> row.waitsUntil != null && which.test(row)).toList();
+        for (var row : ended) row.waitsUntil = null;
+        for (var row : ended) unhandled.next(queue, requireNonNull(row.message.subject()));
+        return ended.size();
     }
 
     private boolean mustAwait(UnhandledMessage event, EventLink.Entry predecessor) {
@@ -95,13 +158,8 @@ final class MemoryFollowers implements FollowerRecords {
                             each.queue().equals(queue) && each.expiresAt().isAfter(now))
                     .map(Holder::since)
                     .reduce(now.minus(brokerBehind), (one, other) -> one.isBefore(other) ? one : other);
-            var overdue = rowsOf(queue)
-                    .filter(row -> row.waitsUntil != null && row.waitsUntil.isBefore(passed))
-                    .toList();
-            for (var row : overdue) row.waitsUntil = null;
-            for (var row : overdue) unhandled.next(queue, requireNonNull(row.message.subject()));
-            return overdue.size();
-        });
+            return endWaits(queue, row -> requireNonNull(row.waitsUntil).isBefore(passed));
+});
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 
 import dev.tidings.Message;
 import dev.tidings.internal.inbox.MessageIdentity;
+import dev.tidings.internal.run.RunMark;
 import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.InboxKey;
@@ -12,8 +13,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -25,6 +28,7 @@ final class MemoryInbox implements Inbox {
     private final Map<MessageIdentity, MemoryTransaction> uncommitted = new HashMap<>();
     private final Map<MessageIdentity, Entry> handled;
     private final Map<String, Instant> progress = new HashMap<>();
+    private final Map<InboxKey, String> marked = new LinkedHashMap<>();
     private Instant forgottenBefore = Instant.MIN;
 
     /** The copy that took effect, and when it did. */
@@ -57,7 +61,6 @@ final class MemoryInbox implements Inbox {
                 : DeduplicationResult.UNSEEN;
     }
 
-    /** Ignores the marks, because only the operator's repair reads them, in PostgreSQL. */
     @Override
     public boolean add(Connection connection, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
         // Sorted, so that two transactions with the same messages never wait for each other.
@@ -68,7 +71,11 @@ final class MemoryInbox implements Inbox {
                 .toList();
         return MemoryConnection.write(database, connection, transaction -> {
             boolean allNew = true;
-            for (var key : ordered) allNew &= add(transaction, key);
+            for (var key : ordered) {
+                allNew &= add(transaction, key);
+                var mark = marks.get(key.id());
+                if (mark != null) transaction.add(() -> marked.putIfAbsent(key, mark));
+            }
             return allNew;
         });
     }
@@ -95,6 +102,21 @@ final class MemoryInbox implements Inbox {
             }
         });
         return true;
+    }
+
+    @Override
+    public List<Marked> markedWith(String consumer, Collection<String> origins) {
+        return database.guarded(() -> marked.entrySet().stream()
+                .filter(each -> each.getKey().consumer().equals(consumer)
+                        && origins.stream().anyMatch(each.getValue()::startsWith))
+                .map(each -> new Marked(each.getKey().source().toString(), each.getKey().id(), each.getValue()))
+                .toList());
+    }
+
+    @Override
+    public boolean hasNamedRuns(String consumer) {
+        return database.guarded(() -> marked.entrySet().stream()
+                .anyMatch(each -> each.getKey().consumer().equals(consumer) && each.getValue().length() > RunMark.LENGTH));
     }
 
     @Override
@@ -138,6 +160,7 @@ final class MemoryInbox implements Inbox {
                     .removeIf(each -> hasTime(each.key())
                             ? each.key().time().isBefore(forgottenBefore)
                             : each.at().isBefore(untold));
+            marked.keySet().removeIf(key -> !handled.containsKey(MessageIdentity.of(key)));
         } finally {
             database.unlock();
         }

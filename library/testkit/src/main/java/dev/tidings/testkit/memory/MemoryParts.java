@@ -5,7 +5,7 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.broker.BrokerNotes;
-import dev.tidings.internal.broker.TopologyRecords;
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.inbox.MessageIdentity;
 import dev.tidings.internal.store.Announcements;
@@ -24,7 +24,6 @@ import dev.tidings.internal.store.PersonalKeys;
 import dev.tidings.internal.store.ProjectionLog;
 import dev.tidings.internal.store.Recurrences;
 import dev.tidings.internal.store.Retention;
-import dev.tidings.internal.store.RouteRecords;
 import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.internal.store.ServiceRecords;
@@ -35,6 +34,7 @@ import dev.tidings.internal.store.Unhandled;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Backlog;
+import dev.tidings.testkit.internal.memory.MemoryCursors;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -53,6 +53,7 @@ final class MemoryParts implements StoreParts {
     final MemoryProjections projections;
     final MemoryRecurrences recurrences;
     final MemoryServices services;
+    final MemoryCursors cursors;
     final DataSource dataSource;
 
     private final MemoryDatabase database;
@@ -80,7 +81,8 @@ final class MemoryParts implements StoreParts {
         this.dataSource = new MemoryDataSource(database);
         this.lanes = new MemoryLanes(database);
         this.kept = new MemoryUnhandled(database, handled.keySet());
-        this.archive = new MemoryArchive(database, lanes, kept);
+        this.archive = new MemoryArchive(database, lanes);
+        this.cursors = new MemoryCursors(time);
         this.records = new MemoryOutbox(database, lanes, archive);
         this.schedule = new MemorySchedule(database, records);
         this.outbox = new OutboxParts(records.writer(), schedule, lanes, records, new MemorySignal());
@@ -92,6 +94,8 @@ final class MemoryParts implements StoreParts {
         this.deadLetters = RecordedDeadLetters.of(new MemoryDeadLetters(database, kept));
         this.retries = new MemoryRetries(database, kept);
         this.pauses = new MemoryPauses(database);
+        sagas.holdTimersWhile(saga -> cursors.holdsTimers(saga, queue -> followers.fetchedBacklog(queue, 1) > 0
+                || pauses.list().stream().anyMatch(each -> each.queue().equals(queue))));
         this.events = new MemoryEvents(database);
         this.projections = new MemoryProjections(database, events);
         this.personalKeys = new MemoryPersonalKeys(database, events);
@@ -237,13 +241,8 @@ final class MemoryParts implements StoreParts {
     }
 
     @Override
-    public @Nullable TopologyRecords topology() {
-        return null;
-    }
-
-    @Override
-    public @Nullable RouteRecords routes() {
-        return null;
+    public CursorRecords cursors() {
+        return cursors;
     }
 
     @Override

@@ -40,6 +40,13 @@ final class MemoryQueue {
         return returned.size() + fresh.size();
     }
 
+    synchronized int purge() {
+        int count = waiting();
+        returned.clear();
+        fresh.clear();
+        return count;
+    }
+
     synchronized QueueDepth depth() {
         return new QueueDepth(waiting(), readers.size());
     }

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class MemorySagas extends SagasOneByOne implements Sagas {
 
     private final MemoryDatabase database;
+    private Predicate<String> isHeld = saga -> false;
     private final MemoryOutbox outbox;
     private final MemoryLocks<UUID> locks = new MemoryLocks<>();
     private final MemoryLocks<Key> keyLocks = new MemoryLocks<>();
@@ -256,15 +257,20 @@ final class MemorySagas extends SagasOneByOne implements Sagas {
         }
     }
 
+    /** @param isHeld takes the name of a saga. Call it before the first use */
+    void holdTimersWhile(Predicate<String> isHeld) {
+        this.isHeld = isHeld;
+    }
+
     @Override
     public Due due(Collection<Definition> definitions, int limit) {
+        var free = definitions.stream().filter(each -> !isHeld.test(each.name())).toList();
         database.lock();
         try {
             var now = database.now();
             var waiting = rows.values().stream()
                     .map(Row::saga)
-                    .filter(saga ->
-                            saga.due() != null && definitions.contains(new Definition(saga.name(), saga.version())))
+                    .filter(saga -> saga.due() != null && free.contains(new Definition(saga.name(), saga.version())))
                     .sorted(comparing(MemorySagas::dueAt))
                     .toList();
             var ids = waiting.stream()

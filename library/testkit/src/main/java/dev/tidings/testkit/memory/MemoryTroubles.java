@@ -36,7 +36,7 @@ record MemoryTroubles(MemoryDatabase database, MemoryParts parts) implements Tro
 
     @Override
     public List<Trouble> find() {
-        var all = new ArrayList<Trouble>();
+        var all = new ArrayList<>(parts.cursors.troubles());
         for (var pause : parts.pauses().list()) all.add(TroubleKind.QUEUE_PAUSED.at(pause.queue(), 1, pause.why()));
         database.change(() -> {
             var now = database.now();

@@ -8,6 +8,7 @@ import dev.tidings.internal.inbox.MessageIdentity;
 import dev.tidings.internal.store.ChainPlace;
 import dev.tidings.internal.store.Claimed;
 import dev.tidings.internal.store.DeadLetterRecords;
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.store.Returns;
 import dev.tidings.internal.store.UnhandledMessage;
@@ -152,6 +153,12 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
         if (key == null || !isWaiting(key)) return false;
         var identity = MessageIdentity.of(key);
         var letter = requireNonNull(rows.get(ids.get(identity)));
+        if (letter.state == State.DEAD
+                && requireNonNull(letter.failure).reason().equals(FollowerRecords.BODY_GONE)
+                && corrected.incoming().body().length > 0) {
+            rows.remove(letter.id);
+            return ids.remove(identity) != null;
+        }
         if (!letter.givesIdTo(corrected)) return false;
         letter.message = letter.message.blockingNothing();
         ids.remove(identity);
@@ -253,7 +260,7 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
                     row.attempts - 1 - row.ended,
                     isHandled,
                     row.awaitingVersion(now),
-                    row.predecessorId != null && row.failure == null));
+                    row.predecessorId != null && row.failure == null, row.replays > 0));
         }
         return claims;
     }

@@ -168,6 +168,15 @@ final class MemoryUnhandledRow {
         dead();
     }
 
+    /** Turns a dead letter into a follower again, because its predecessor has come. */
+    void waitsAgain() {
+        state = State.BEHIND;
+        attempts = 0;
+        ended = 0;
+        token++;
+        failure = null;
+    }
+
     void replayed(UUID run, Instant now) {
         this.run = run;
         replays++;

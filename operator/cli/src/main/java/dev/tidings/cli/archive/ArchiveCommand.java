@@ -7,7 +7,6 @@ import dev.tidings.cli.text.Printable;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.audit.Archive;
 import dev.tidings.operations.audit.Audit;
-import dev.tidings.operations.audit.RepairRefusal;
 import dev.tidings.operations.audit.Settlements;
 import dev.tidings.operations.text.Sentences;
 import java.util.ArrayList;
@@ -25,9 +24,9 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "archive",
-        description = "Deletes personal data from the archive of sent messages, and settles what no repair can change.",
+        description = "Deletes personal data from the archive of sent messages, and settles changes that a publisher has lost.",
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "blank | settle | outside")
+        synopsisSubcommandLabel = "blank | settle")
 public final class ArchiveCommand {
 
     private ArchiveCommand() {}
@@ -36,7 +35,7 @@ public final class ArchiveCommand {
         return new CommandLine(new ArchiveCommand())
                 .addSubcommand(new Blank(variables))
                 .addSubcommand(new Settle(variables))
-                .addSubcommand(new Outside(variables));
+                ;
     }
 
     /** A verb on all databases that the variables name. */
@@ -59,12 +58,7 @@ public final class ArchiveCommand {
 
         @Override
         public Integer call() {
-            try {
-                return on(new Databases(variables, spec.commandLine()));
-            } catch (RepairRefusal e) {
-                complain(String.valueOf(e.getMessage()));
-                return Exit.NOT_SO;
-            }
+            return on(new Databases(variables, spec.commandLine()));
         }
 
         void requireReason() {
@@ -85,7 +79,7 @@ public final class ArchiveCommand {
             name = "blank",
             description = {
                 "Deletes the archived bodies of a subject's messages, in all schemas of all databases.",
-                "The audit still counts them, and no repair can bring them back."
+                "If the broker loses such a message, its subscribers get a dead letter without a body."
             },
             mixinStandardHelpOptions = true,
             footer = Databases.HELP)
@@ -106,11 +100,8 @@ public final class ArchiveCommand {
         int on(Databases databases) {
             return databases.withAllServices(store, services -> {
                 long count = 0;
-                for (var service : services) {
-                    var archive = Archive.of(service);
-                    if (archive.isPresent()) count += archive.get().blank(subject, store.who(), because);
-                }
-                print("Deleted the bodies of " + Sentences.count(count, "message") + ".");
+                for (var service : services) count += Archive.blank(service, subject, store.who(), because);
+print("Deleted the bodies of " + Sentences.count(count, "message") + ".");
                 return count > 0 && store.leftOut().isEmpty() ? Exit.DONE : Exit.NOT_SO;
             });
         }
@@ -129,11 +120,6 @@ public final class ArchiveCommand {
         @Option(names = "--queue", paramLabel = "NAME", description = "Only this queue. Repeatable.")
         private List<String> queues = new ArrayList<>();
 
-        @Option(
-                names = "--new-handlers",
-                description = "Instead: says that the handlers which the audit doubts are new, and not restored.")
-        private boolean isOfHandlers;
-
         Settle(Map<String, String> variables) {
             super(variables);
         }
@@ -146,46 +132,10 @@ public final class ArchiveCommand {
                 if (!all.outages().isEmpty())
                     return databases.failed(all.outages().getFirst());
                 var report = Audit.of(all, queues, null);
-                long count = isOfHandlers
-                        ? Settlements.settleNewHandlers(all, report, Store.operator(), because)
-                        : Settlements.settle(all, report, Store.operator(), because);
+                long count = Settlements.settle(all, report, Store.operator(), because);
                 if (count == 0) complain("The audit has found nothing to settle.");
                 else print("Settled " + Sentences.count(count, "message") + ".");
                 return count > 0 ? Exit.DONE : Exit.NOT_SO;
-            });
-        }
-    }
-
-    @Command(
-            name = "outside",
-            description = {
-                "Says that a type goes to programs whose databases no audit sees.",
-                "The audit then counts its messages apart, and no longer calls them unknown."
-            },
-            mixinStandardHelpOptions = true,
-            footer = Databases.HELP)
-    static final class Outside extends OnAllDatabases {
-
-        @Parameters(paramLabel = "TYPE", description = "Name of the type, as tidings audit shows it.")
-        private String type = "";
-
-        @Option(names = "--undo", description = "Lets the audit ask for the type's queue again.")
-        private boolean undoes;
-
-        Outside(Map<String, String> variables) {
-            super(variables);
-        }
-
-        @Override
-        int on(Databases databases) {
-            return databases.with(services -> {
-                var all = services.all();
-                if (!all.outages().isEmpty())
-                    return databases.failed(all.outages().getFirst());
-                var publishers = Settlements.setOutside(all.values(), type, !undoes, Store.operator(), because);
-                if (publishers.isEmpty()) complain("No archive here has the type " + type + ". Check its name.");
-                for (var each : publishers) print("Noted in " + each.name() + ".");
-                return publishers.isEmpty() ? Exit.NOT_SO : Exit.DONE;
             });
         }
     }

@@ -4,13 +4,11 @@ import dev.tidings.cli.access.Databases;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.Printable;
-import dev.tidings.operations.audit.Audit;
-import dev.tidings.operations.audit.Repair;
-import dev.tidings.operations.audit.RepairRefusal;
-import dev.tidings.operations.text.Sentences;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.subscription.CursorChange;
+import dev.tidings.operations.subscription.Repair;
+import dev.tidings.operations.text.Tool;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,15 +23,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "repair",
         description = {
-            "Gives a queue its missing messages from the publishers' archives.",
-            "Without --yes, it only shows its plan. You can interrupt it, and run it again for the rest.",
-            "Exit code 3: the repair is not safe."
+            "Lets a queue go on after a restore of its database. Its handlers then run again for the lost messages.",
+            "It needs only that database, whether the service runs or not. Without --yes, it only shows its plan.",
+            "Exit code 3: there is no such queue, or it does not heal."
         },
         mixinStandardHelpOptions = true,
         footer = Databases.HELP)
 public final class RepairCommand implements Callable<Integer> {
-
-    private static final Duration BETWEEN_LINES = Duration.ofSeconds(2);
 
     private final Map<String, String> environment;
 
@@ -43,14 +39,6 @@ public final class RepairCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "QUEUE", arity = "1..*", description = "Name of the queue, as tidings audit shows it.")
     private List<String> queues = new ArrayList<>();
-
-    @Option(
-            names = "--since",
-            paramLabel = "TIME",
-            converter = SinceConverter.class,
-            description =
-                    "Only messages from this age or time on, such as 7d. Includes events from before the queue was bound.")
-    private @Nullable Instant since;
 
     @Option(
             names = "--service",
@@ -63,8 +51,6 @@ public final class RepairCommand implements Callable<Integer> {
 
     @Option(names = "--yes", description = "Carries the plan out.")
     private boolean isConfirmed;
-
-    private long nextLine = System.nanoTime();
 
     public RepairCommand(Map<String, String> environment) {
         this.environment = environment;
@@ -79,32 +65,32 @@ public final class RepairCommand implements Callable<Integer> {
             int exitCode = Exit.DONE;
             for (var queue : queues) {
                 try {
-                    repair(Repair.of(all, service, queue, since));
-                } catch (RepairRefusal e) {
-                    spec.commandLine().getErr().println(Printable.of(String.valueOf(e.getMessage())));
+                    repair(new Repair(subscriberOf(queue, all.values()), queue));
+                } catch (CursorChange.Refusal e) {
+spec.commandLine().getErr().println(Printable.of(String.valueOf(e.getMessage())));
                     exitCode = Exit.NOT_SO;
                 }
             }
-            if (isConfirmed) Audit.of(all, queues, null); // ends the trouble
             return exitCode;
         });
     }
 
+    private Service subscriberOf(String queue, List<Service> services) throws SQLException {
+        var found = new ArrayList<Service>();
+        for (var each : services)
+            if ((service == null || each.name().equals(service)) && CursorChange.knows(each, queue)) found.add(each);
+        if (found.size() == 1) return found.getFirst();
+        throw new CursorChange.Refusal(
+                found.isEmpty()
+                        ? "No service in these databases has the queue " + queue + ". " + Tool.COMMAND + " audit lists them."
+                        : "Several services have the queue " + queue + ". Choose one with --service: "
+                                + found.stream().map(Service::name).toList());
+    }
+
     private void repair(Repair repair) throws SQLException {
-        var plan = repair.plan();
-        print(plan.headline());
-        for (var sentence : plan.sentences()) print("  " + sentence);
-        if (plan.isEmpty()) return;
-        if (!isConfirmed) {
-            print("→ Nothing has changed. Add --yes to carry this out.");
-            return;
-        }
-        long stored = repair.run(Store.operator(), because, count -> {
-            if (count >= plan.messages() || System.nanoTime() - nextLine < 0) return;
-            nextLine = System.nanoTime() + BETWEEN_LINES.toNanos();
-            print(count + " of " + plan.messages());
-        });
-        print("Stored " + Sentences.count(stored, "message") + ". The service handles them when the queue runs.");
+        repair.plan().forEach(this::print);
+        if (isConfirmed) repair.run(Store.operator(), because);
+        print(isConfirmed ? "Done. The queue fetches its messages when it runs." : "→ Nothing has changed. Add --yes to carry this out.");
     }
 
     private void print(String line) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
             "Exit code 3: the queue is still needed, or messages wait and --discard is missing."
         },
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "(list | unbind | remove | forget | clear-lost)",
+        synopsisSubcommandLabel = "(list | unbind | remove | forget )",
         footer = {
             "",
             "It needs the database and the broker, with the variables that tidings doctor --help lists.",
@@ -32,7 +32,7 @@ public final class QueuesCommand {
                 .addSubcommand(new UnbindQueue(environment, publishers))
                 .addSubcommand(new RemoveQueue(environment, publishers))
                 .addSubcommand(new ForgetQueue(environment, publishers))
-                .addSubcommand(new ClearLost(new Store(environment), publishers));
+                ;
     }
 
     static QueueAccess access(EnvironmentVariables environment, Store store) {

@@ -9,11 +9,11 @@ import picocli.CommandLine.Command;
 @Command(
         name = "subscriptions",
         description = {
-            "Lists, pauses and resumes the subscriptions of services.",
-            "Exit code 3: the queue was already paused, or was not paused."
+            "Lists, pauses, resumes and rewinds the subscriptions of services.",
+            "Exit code 3: the queue was already paused, was not paused, or cannot seek."
         },
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "(list | pause | resume)",
+        synopsisSubcommandLabel = "(list | pause | resume | seek)",
         footer = {
             "",
             "Environment:",
@@ -29,6 +29,7 @@ public final class SubscriptionsCommand {
         return new CommandLine(new SubscriptionsCommand())
                 .addSubcommand(new ListSubscriptions(new Store(environment)))
                 .addSubcommand(new PauseSubscription(new Store(environment)))
-                .addSubcommand(new ResumeSubscription(new Store(environment)));
+                .addSubcommand(new ResumeSubscription(new Store(environment)))
+.addSubcommand(new SeekSubscription(new Store(environment)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.tidings.console.audit;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Context;
 import dev.tidings.console.web.Json;
@@ -8,47 +10,39 @@ import dev.tidings.console.web.Response;
 import dev.tidings.console.web.Role;
 import dev.tidings.console.web.Routes;
 import dev.tidings.operations.audit.Audits;
-import dev.tidings.operations.audit.RepairRefusal;
-import dev.tidings.operations.audit.Repairs;
-import dev.tidings.operations.audit.Replicas;
 import dev.tidings.operations.audit.Settlements;
-import dev.tidings.operations.audit.Since;
+import dev.tidings.operations.subscription.CursorChange;
+import dev.tidings.operations.subscription.Repair;
+import dev.tidings.operations.subscription.Seek;
 import dev.tidings.operations.text.Sentences;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /** The addresses of the page Audit. None shows the body of a message. */
 public final class AuditRoutes {
 
     private static final String PAGE = "audit";
     private static final String REPAIR = "audit/repair";
+    private static final String SEEK = "audit/seek";
 
     private static final String MESSAGE = """
         [{"source": "urn:orders", "id": "0197", "time": "2026-01-31T11:00:00Z", "type": "order.placed", "subject": "7"}]""";
 
     private static final String AUDIT = """
-        {"running": false, "at": "2026-01-31T12:00:00Z", "proven": false, "verdict": "1 message is missing.",
-         "holdsUntil": "2026-01-31T11:59:58Z", "messages": 97, "doubts": [],
-         "withoutQueue": [{"service": "orders", "type": "order.viewed", "why": "nobody", "messages": 4}],
+        {"running": false, "at": "2026-01-31T12:00:00Z", "proven": false, "verdict": "1 message is missing.", "doubts": [],
          "archives": [{"service": "orders", "since": "2026-01-24T12:00:00Z"}],
-         "queues": [{"service": "mails", "queue": "mails.queue", "handled": 90, "parked": 0, "discarded": 0, "underWay": 2,
-                     "missing": 1, "unknown": 0, "lostByPublisher": 1, "beforeBinding": 0, "doubts": [],
-                     "differing": 1, "settled": 0, "missingMessages": %s, "lostMessages": %s, "differingMessages": %s}],
-         "outages": []}""".formatted(MESSAGE, MESSAGE, MESSAGE);
+         "queues": [{"service": "mails", "queue": "mails.queue", "state": "restored", "completeUntil": "2026-01-31T11:00:00Z",
+                     "missing": 1, "remarks": [], "lostByPublisher": 1, "differing": 1, "settled": 0,
+                     "lostMessages": %s, "differingMessages": %s}],
+         "outages": []}""".formatted(MESSAGE, MESSAGE);
 
-    private static final String STATUS = """
-        {"service": "mails", "queue": "mails.queue", "messages": 1, "plan": ["1 message: missing."], "state": "done",
-         "stored": 1, "why": ""}""";
+    private static final String PLAN = """
+        {"service": "mails", "queue": "mails.queue", "plan": ["mails.queue handles 1 message again."], "done": true}""";
 
     private final Audits audits;
-    private final Replicas replicas;
 
     private AuditRoutes(Context context) {
-        var repeated = context.part(Audits.class, () -> new Audits(context.services()).start());
-        this.audits = repeated;
-        this.replicas = context.part(Replicas.class, () -> new Replicas(context.services(), repeated).start());
+        this.audits = context.part(Audits.class, () -> new Audits(context.services()).start());
     }
 
     public static void addTo(Routes routes, Context context) {
@@ -59,27 +53,28 @@ public final class AuditRoutes {
 
     private void addPages(Routes routes) {
         routes.page(PAGE, Role.VIEWER, call -> call.page("audit/page.jte", page()));
-        routes.page(REPAIR, Role.VIEWER, call -> call.page("audit/repair.jte", page()));
-        routes.action(PAGE + "/again", Role.OPERATOR, call -> after(replicas::auditAgain, () -> call.redirect(PAGE)));
+        routes.page(REPAIR, Role.VIEWER, call -> call.page("audit/repair.jte", planOf(call, false)));
+        routes.page(SEEK, Role.VIEWER, call -> call.page("audit/seek.jte", planOf(call, true)));
+        routes.action(PAGE + "/again", Role.OPERATOR, call -> {
+            audits.againEverywhere();
+            return call.redirect(PAGE);
+        });
         routes.action(
                 PAGE + "/settle",
                 Role.OPERATOR,
                 call -> call.done(PAGE, "Settled " + Sentences.count(settle(call), "message") + "."));
         routes.action(
-                REPAIR + "/plan", Role.OPERATOR, call -> after(() -> begin(call, false), () -> call.redirect(REPAIR)));
-        routes.action(
-                REPAIR + "/start", Role.OPERATOR, call -> after(() -> begin(call, true), () -> call.redirect(REPAIR)));
-        routes.action(REPAIR + "/stop", Role.OPERATOR, call -> after(replicas::stop, () -> call.redirect(REPAIR)));
+                REPAIR + "/start", Role.OPERATOR, call -> call.done(PAGE, change(call, false, true).getFirst()));
+        routes.action(SEEK + "/start", Role.OPERATOR, call -> call.done(PAGE, change(call, true, true).getFirst()));
     }
 
     private void addApi(Routes routes) {
         routes.apiGet("archive/audit", Role.VIEWER, "Returns the last audit of sent messages.", call -> auditJson())
                 .returns(AUDIT);
-        routes.apiPost(
-                        "archive/audit",
-                        Role.OPERATOR,
-                        "Begins an audit.",
-                        call -> after(replicas::auditAgain, this::auditJson))
+        routes.apiPost("archive/audit", Role.OPERATOR, "Begins an audit.", call -> {
+                    audits.againEverywhere();
+                    return auditJson();
+                })
                 .returns(AUDIT);
         routes.apiPost(
                         "archive/settle",
@@ -89,30 +84,30 @@ public final class AuditRoutes {
                 .requiredField("why", "string", "The reason, for the audit trail.")
                 .refuses(409, "The last audit has found nothing to settle.")
                 .returns("{\"settled\": 10}");
-        routes.apiGet(
-                        "archive/repair",
-                        Role.VIEWER,
-                        "Returns the last repair of this console or of its replicas.",
-                        call -> repairJson())
-                .returns(STATUS);
         routes.apiPost(
                         "archive/repair",
                         Role.OPERATOR,
-                        "Plans the repair of a queue, or carries it out.",
-                        call -> after(() -> begin(call, call.flag("confirmed")), this::repairJson))
+                        "Lets a queue go on after a restore, or returns the plan for that.",
+                        call -> changeJson(call, false))
                 .requiredField("service", "string", "The name of the subscriber.")
                 .requiredField("queue", "string", "The name of the queue.")
-                .field("since", "string", "An age or a time. Includes events from before the queue was bound.")
                 .field("confirmed", "boolean", "Carry the plan out.")
                 .why()
-                .refuses(409, "Another repair runs.")
-                .returns(STATUS);
+                .refuses(409, "There is no such queue, or it does not heal.")
+                .returns(PLAN);
         routes.apiPost(
-                        "archive/repair/stop",
+                        "archive/seek",
                         Role.OPERATOR,
-                        "Stops the repair.",
-                        call -> after(replicas::stop, this::repairJson))
-                .returns(STATUS);
+                        "Moves the start of a queue, or returns the plan for that.",
+                        call -> changeJson(call, true))
+                .requiredField("service", "string", "The name of the subscriber.")
+                .requiredField("queue", "string", "The name of the queue.")
+                .requiredField("to", "string", "An age, a time, or now.")
+                .field("again", "boolean", "Also run the handlers for the messages that they have handled since then.")
+                .field("confirmed", "boolean", "Carry the plan out.")
+                .why()
+                .refuses(409, "There is no such queue, it does not heal, or a second run is not safe.")
+                .returns(PLAN);
     }
 
     private long settle(Call call) throws SQLException {
@@ -122,28 +117,17 @@ public final class AuditRoutes {
             throw Refusal.conflict("The last audit has found nothing to settle.", "Audit again.");
         try {
             return Settlements.settle(call.services().all(), report, call.user().name(), call.why());
-        } catch (RepairRefusal e) {
-            throw Refusal.conflict(String.valueOf(e.getMessage()), "");
         } finally {
-            replicas.auditAgain();
+            audits.againEverywhere();
         }
-    }
-
-    private interface Action {
-        void run() throws SQLException;
-    }
-
-    private static Response after(Action action, Supplier<Response> answer) throws SQLException {
-        action.run();
-        return answer.get();
     }
 
     /** Asks in this order, so that a finished audit never shows with the result before it. */
     private AuditPage page() {
-        var repair = replicas.catchUp();
+        audits.catchUp();
         boolean isRunning = audits.isRunning();
         var report = audits.last();
-        return new AuditPage(report, isRunning || report == null, repair);
+        return new AuditPage(report, isRunning || report == null);
     }
 
     private Response auditJson() {
@@ -153,27 +137,47 @@ public final class AuditRoutes {
                 (report == null ? Json.object().put("proven", false) : report.json()).put("running", page.isRunning()));
     }
 
-    private Response repairJson() {
-        var status = replicas.catchUp();
-        return Response.json(status == null ? Json.object().put("state", "none") : status.json());
+    private static PlanPage planOf(Call call, boolean isSeek) throws SQLException {
+        var to = requireNonNullElse(call.optional("to"), "").strip();
+        var plan = List.<String>of();
+        var refusal = "";
+        try {
+            if (!isSeek || !to.isEmpty()) plan = changeOf(call, isSeek).plan();
+        } catch (CursorChange.Refusal e) {
+            refusal = String.valueOf(e.getMessage());
+        }
+        return new PlanPage(call.service().name(), call.text("queue"), to, call.flag("again"), plan, refusal);
     }
 
-    private void begin(Call call, boolean isConfirmed) {
-        var request = new Repairs.Request(call.service().name(), call.text("queue"), since(call));
+    private Response changeJson(Call call, boolean isSeek) throws SQLException {
+        boolean isConfirmed = call.flag("confirmed");
+        var json = Json.object().put("service", call.service().name()).put("queue", call.text("queue"));
+        change(call, isSeek, isConfirmed).forEach(json.putArray("plan")::add);
+        return Response.json(json.put("done", isConfirmed));
+    }
+
+    /** Returns the plan. */
+    private List<String> change(Call call, boolean isSeek, boolean isConfirmed) throws SQLException {
         try {
-            if (isConfirmed) replicas.repair(request, call.user().name(), call.why());
-            else replicas.plan(request);
-        } catch (RepairRefusal e) {
+            var change = changeOf(call, isSeek);
+            var plan = change.plan();
+            if (isConfirmed) {
+                change.run(call.user().name(), call.why());
+                audits.againEverywhere();
+            }
+            return plan;
+        } catch (CursorChange.Refusal e) {
             throw Refusal.conflict(String.valueOf(e.getMessage()), "");
         }
     }
 
-    private static @Nullable Instant since(Call call) {
-        var text = call.optional("since");
+    private static CursorChange changeOf(Call call, boolean isSeek) {
+        if (!isSeek) return new Repair(call.service(), call.text("queue"));
         try {
-            return text == null ? null : Since.parse(text.strip(), call.view().now());
+            var to = Seek.parse(call.text("to").strip(), call.view().now());
+            return new Seek(call.service(), call.text("queue"), to, call.flag("again"));
         } catch (IllegalArgumentException e) {
-            throw Refusal.badRequest("The value of since is wrong: " + e.getMessage() + ".", "Correct it.");
+            throw Refusal.badRequest("The value of to is wrong: " + e.getMessage() + ".", "Correct it.");
         }
     }
 }

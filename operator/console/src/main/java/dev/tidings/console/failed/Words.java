@@ -48,10 +48,11 @@ public final class Words {
                 "The codec has failed for an hour. If its registry was away, replay the message. If the body is broken, discard it.";
             case "unencodable" ->
                 "The handler could not publish for an hour, because a codec has failed. Fix its registry or the event, and replay the message.";
+            case "body-gone" -> "The message was lost, and its publisher no longer has its body.";
             case "predecessor-missing" ->
                 "The previous event of its subject has not arrived. A replay goes on without that event.";
             case "overtaken" ->
-                "It was published before its handler first started, and a newer event has gone first. Replay it to handle it anyway, or discard it.";
+                "It has come late, and a newer event has gone first. Replay it to handle it anyway, or discard it.";
             case "order-unknown" ->
                 "It may be older than an event that has gone first. Replay it to handle it after that one, or discard it.";
             case "cancelled" -> "A person cancelled its retries. Replay it, or discard it.";

@@ -51,7 +51,6 @@ public record Remedy(@Nullable String href, String label, String advice) {
             case SAGAS_STUCK -> "Resume or skip";
             case SAGAS_FAILING -> "Retry or cancel";
             case MESSAGES_MISSING -> "Repair the queue";
-            case EVENTS_UNROUTED -> "Send or dismiss";
             case QUEUE_PAUSED -> "Resume the queue";
             case PROJECTION_PARKED -> "Retry the streams";
             default -> null;

@@ -1,7 +1,7 @@
 package dev.tidings.console.audit;
 
-import static dev.tidings.console.audit.PurgedShop.EMAILS;
-import static dev.tidings.console.audit.PurgedShop.RECEIPTS;
+import static dev.tidings.console.audit.RestoredShop.EMAILS;
+import static dev.tidings.console.audit.RestoredShop.RECEIPTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,48 +18,44 @@ class AuditPagesTest {
 
     @Test
     void an_operator_sees_the_plan_first_and_the_repair_ends_the_trouble(TestConsole console) {
-        var sent = PurgedShop.open(console);
+        var sent = RestoredShop.open(console);
         var operator = console.operator();
         await().until(() -> operator.page("audit").text().contains("3 messages are missing."));
         await().until(() ->
                 !operator.page("./").select("[data-code=messages-missing]").isEmpty());
 
-        operator.post("audit/repair/plan", "service", EMAILS, "queue", RECEIPTS).ok();
-        var start = await().until(() -> operator.page("audit/repair").select("#start-form"), form -> !form.isEmpty());
-        assertThat(operator.page("audit/repair").select("#plan").text()).contains(RECEIPTS + " gets 3 messages.");
+        var plan = operator.page(operator.page("audit").expectFirst("tbody .primary").attr("href"));
+        assertThat(plan.select("#plan").text()).contains(RECEIPTS + " handles 3 messages again.");
         assertThat(sent).isEmpty();
-        operator.submit(start.getFirst(), "why", "purged by mistake").ok();
+        operator.submit(plan.expectFirst("#start-form"), "why", "restored").ok();
 
         await().untilAsserted(() -> assertThat(sent).containsExactlyInAnyOrder("4738", "4739", "4740"));
         await().until(() -> operator.json("api/v1/archive/audit").path("proven").asBoolean());
-        assertThat(console.database().strings("select concat_ws(', ', who, why, count) from emails.operator_audit"))
-                .containsExactly("operator, purged by mistake, 3");
-        assertThat(console.database()
-                        .strings(
-                                "select missing ->> 'urn:shop:orders' from emails.archive_queue where missing <> '{}'"))
-                .containsExactly("0");
+        assertThat(console.database().strings("select concat_ws(', ', who, what, why) from emails.operator_audit"))
+                .containsExactly("operator, repair, restored");
+        assertThat(console.database().count("select sum(missing) from emails.queue_cursor")).isZero();
     }
 
     @Test
-    void a_viewer_sees_which_messages_are_missing_but_no_body_and_cannot_repair(TestConsole console) {
-        PurgedShop.open(console);
+    void a_viewer_sees_how_many_messages_are_missing_but_no_body_and_can_neither_repair_nor_seek(TestConsole console) {
+        RestoredShop.open(console);
         var viewer = console.viewer();
 
-        var page = await().until(() -> viewer.page("audit"), each -> each.text().contains("4740"));
+        var page = await().until(() -> viewer.page("audit"), each -> each.text().contains("3 messages are missing."));
 
         assertThat(page.select("main form")).isEmpty();
-        assertThat(page.html()).doesNotContain(PurgedShop.IN_BODY);
-        assertThat(viewer.get("api/v1/archive/audit").text()).contains("4740").doesNotContain(PurgedShop.IN_BODY);
+        assertThat(page.html()).doesNotContain(RestoredShop.IN_BODY);
+        assertThat(viewer.get("api/v1/archive/audit").text()).contains(RECEIPTS).doesNotContain(RestoredShop.IN_BODY);
         assertThat(viewer.postJson("api/v1/archive/repair", REPAIR).status()).isEqualTo(403);
         assertThat(console.reader().postJson("api/v1/archive/repair", REPAIR).status())
                 .isEqualTo(403);
-        assertThat(viewer.json("api/v1/archive/repair").path("state").asString())
-                .isEqualTo("none");
+        assertThat(viewer.postJson("api/v1/archive/seek", REPAIR).status()).isEqualTo(403);
+        assertThat(viewer.page("audit/seek?to=1d&service=" + EMAILS + "&queue=" + RECEIPTS).select("#start-form")).isEmpty();
     }
 
     @Test
     void the_story_of_a_lost_message_says_missing_and_only_a_reader_finds_it_by_its_body(TestConsole console) {
-        PurgedShop.open(console);
+        RestoredShop.open(console);
         var viewer = console.viewer();
 
         var story = viewer.page("message?id=4740");
@@ -69,9 +65,9 @@ class AuditPagesTest {
         assertThat(viewer.page("message?id=4701").select("#missing")).isEmpty();
         assertThat(viewer.get("api/v1/message?id=4740").text())
                 .contains("\"missing\"")
-                .doesNotContain(PurgedShop.IN_BODY);
+                .doesNotContain(RestoredShop.IN_BODY);
 
-        var search = "message/find?list=true&text=" + PurgedShop.IN_BODY;
+        var search = "message/find?list=true&text=" + RestoredShop.IN_BODY;
         assertThat(viewer.page(search).select("#hits")).isEmpty();
         assertThat(viewer.page(search).text()).doesNotContain("keeps no body");
         var found = console.reader().page(search);
@@ -87,14 +83,11 @@ class AuditPagesTest {
     @Test
     @Tag("release-large")
     void damaged_queues_come_first_and_an_operator_settles_what_a_publisher_has_lost(TestConsole console) {
-        PurgedShop.open(console);
-        console.database().execute("""
-            delete from emails.inbox where consumer = 'email.review.queue' and id = (select message_id from orders.archive where subject = '4702');
-            insert into emails.inbox select 'email.receipt.queue', source, message_id, time from orders.archive where subject > '4737'""");
+        RestoredShop.open(console);
         var operator = console.operator();
         var page =
-                await().until(() -> operator.page("audit"), each -> each.text().contains("1 message is missing."));
-        assertThat(page.select("tbody th").getFirst().text()).startsWith("email.review.queue");
+                await().until(() -> operator.page("audit"), each -> each.text().contains("3 messages are missing."));
+        assertThat(page.select("tbody th").getFirst().text()).startsWith(RECEIPTS);
 
         console.database().execute("delete from orders.archive where subject = '4701'");
         await().until(() ->
@@ -108,13 +101,4 @@ class AuditPagesTest {
         await().until(() -> operator.page("audit").text().contains("settled by a person"));
     }
 
-    @Test
-    void without_an_archive_the_page_names_the_setting_and_proves_nothing(TestConsole console) {
-        var viewer = console.viewer();
-
-        await().until(() -> viewer.page("audit").text().contains("Set tidings.store.archive"));
-
-        assertThat(viewer.json("api/v1/archive/audit").path("proven").asBoolean())
-                .isFalse();
-    }
 }

@@ -253,26 +253,6 @@ class ShopInChromiumTest {
     }
 
     @Test
-    void unrouted_events_are_dismissed_or_sent_again(TestConsole console) {
-        console.database().execute("""
-            select inventory_service.outbox_routes_report(jsonb_agg(jsonb_build_object('type', type, 'exchange', 'stock.events',
-                       'routing_key', type, 'has_reached', type <> 'stock.viewed', 'is_reached', false, 'missed', 20)))
-              from unnest('{stock.counted,stock.moved,stock.viewed}'::text[]) type;
-            select inventory_service.outbox_unrouted_keep(1::smallint, null, 'stock.events', type, type, type, 'urn:a', type,
-                                                          now(), '', '', null, null, '', null)
-              from unnest('{stock.counted,stock.moved}'::text[]) type""");
-
-        person.open("flow/unrouted")
-                .check("unrouted")
-                .confirm("dismiss", "[data-opens$=-dismiss]", "obsolete")
-                .sees("Dismissed the type");
-        person.open("flow/unrouted")
-                .confirm("send", "[data-opens$=-send]", "is back")
-                .sees("Back in the outbox");
-        console.database().execute("delete from inventory_service.outbox where exchange = 'stock.events'");
-    }
-
-    @Test
     void a_queue_is_paused_resumed_and_retired(TestConsole console) {
         new Rows(console, "inventory_service").consumes("inventory.former.queue", "order.placed");
 

@@ -47,29 +47,4 @@ class LeftoverPagesTest {
                 .containsExactly("queues remove", "queues unbind");
     }
 
-    @Test
-    void an_operator_sees_the_types_that_reach_nobody_and_decides_about_kept_events(TestConsole console) {
-        console.database().execute("""
-            select orders.outbox_routes_report(jsonb_agg(jsonb_build_object('type', type, 'exchange', 'bells',
-                       'routing_key', type, 'has_reached', type <> 'new', 'is_reached', false, 'missed', 20)))
-              from unnest('{new,rung,cast}'::text[]) type;
-            select orders.outbox_unrouted_keep(1::smallint, null, 'bells', type, type, type, 'urn:a', type, now(), '', '',
-                                               null, null, '', null) from unnest('{rung,cast}'::text[]) type""");
-        var operator = console.operator();
-        assertThat(console.viewer().page("flow/unrouted").select("main form")).isEmpty();
-        var page = operator.page("flow/unrouted");
-        assertThat(page.text()).contains("bells new reaches nobody 20 0 0");
-
-        var dismiss = page.expectFirst("form[action$=dismiss]");
-        assertThat(operator.submit(dismiss).status()).isEqualTo(400);
-        assertThat(operator.submit(dismiss, "why", "obsolete").notice()).contains("Deleted: 1 event.");
-        assertThat(operator.submit(operator.page("flow/unrouted").expectFirst("form[action$=send]"))
-                        .notice())
-                .isEqualTo("Back in the outbox: 1 event.");
-
-        assertThat(console.database().strings("select type from orders.outbox where exchange = 'bells'"))
-                .containsExactly("rung");
-        assertThat(operator.json("api/v1/unrouted").at("/types/0/dismissed").asBoolean())
-                .isTrue();
-    }
 }

@@ -1,7 +1,7 @@
 package dev.tidings.console.standalone;
 
-import static dev.tidings.console.audit.PurgedShop.EMAILS;
-import static dev.tidings.console.audit.PurgedShop.RECEIPTS;
+import static dev.tidings.console.audit.RestoredShop.EMAILS;
+import static dev.tidings.console.audit.RestoredShop.RECEIPTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.console.TestConsole;
 import dev.tidings.console.TestDatabase;
 import dev.tidings.console.Visitor;
-import dev.tidings.console.audit.PurgedShop;
+import dev.tidings.console.audit.RestoredShop;
 import dev.tidings.console.web.Refusal;
 import dev.tidings.console.web.Role;
 import dev.tidings.operations.services.Services;
@@ -132,55 +132,16 @@ class ReplicasTest {
     @Test
     @Tag("faults")
     void a_repair_is_planned_started_and_audited_through_different_replicas(TestConsole console) throws Exception {
-        var sent = PurgedShop.open(console);
+        var sent = RestoredShop.open(console);
         var one = operator(start(TestConsole.TOKEN, console.database()));
         var other = one.at(local(start(TestConsole.TOKEN, console.database())));
         await().until(() -> one.page("audit").text().contains("3 messages are missing."));
 
-        one.postJson(REPAIR, QUEUE + "}").ok();
-        assertThat(other.json(REPAIR).path("queue").asString()).isEqualTo(RECEIPTS);
-        var start = await().until(() -> other.page("audit/repair").select("#start-form"), form -> !form.isEmpty());
-        assertThat(other.page("audit/repair").select("#plan").text()).contains(RECEIPTS + " gets 3 messages.");
-        other.submit(start.getFirst(), "why", "purged by mistake").ok();
+        assertThat(one.postJson(REPAIR, QUEUE + "}").text()).contains(RECEIPTS + " handles 3 messages again.");
+        other.postJson(REPAIR, QUEUE + ", \"confirmed\": true}").ok();
 
-        await().until(() -> one.json(REPAIR).path("state").asString().equals("done"));
         await().untilAsserted(() -> assertThat(sent).containsExactlyInAnyOrder("4738", "4739", "4740"));
         await().until(() -> !one.page("audit").text().contains("are missing"));
-    }
-
-    @Test
-    @Tag("faults")
-    void another_replica_stops_a_repair_and_begins_no_second_one(TestConsole console) throws Exception {
-        PurgedShop.open(console);
-        var one = operator(start(TestConsole.TOKEN, console.database()));
-        var other = one.at(local(start(TestConsole.TOKEN, console.database())));
-        try (var blocker = console.database().dataSource().getConnection();
-                var statement = blocker.createStatement()) {
-            statement.execute(
-                    "select pg_advisory_lock(hashtext('tidings repair emails'), hashtext('" + RECEIPTS + "'))");
-            one.postJson(REPAIR, QUEUE + ", \"confirmed\": true}").ok();
-            await().until(() -> other.json(REPAIR).path("state").asString().equals("running"));
-
-            assertThat(other.postJson(REPAIR, QUEUE + "}").status()).isEqualTo(409);
-            other.postJson(REPAIR + "/stop", "{}").ok();
-            await().until(() ->
-                    console.database().count("select count(*) from emails.operator_note where key like 'stop%'") == 0);
-        }
-
-        await().until(() -> other.json(REPAIR).path("why").asString().contains("A person has stopped it"));
-    }
-
-    @Test
-    void the_repair_of_a_replica_that_has_died_is_shown_as_stopped(TestConsole console) {
-        console.database().execute("""
-            insert into orders.operator_note values ('repair',
-                '{"queue": "q", "state": "running", "stored": 7, "began": "2026-01-31T12:00:00Z"}',
-                now() - interval '2 minutes', now() + interval '1 hour')""");
-
-        var repair = console.viewer().json(REPAIR);
-
-        assertThat(repair.path("state").asString()).isEqualTo("stopped");
-        assertThat(repair.path("why").asString()).contains("has not reported");
     }
 
     private StandaloneConsole start(String token, TestDatabase... databases) throws Exception {

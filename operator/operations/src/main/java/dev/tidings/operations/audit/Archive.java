@@ -7,15 +7,14 @@ import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The archive of one service at one moment. Its queries read pages, so none takes long. */
@@ -24,32 +23,31 @@ public final class Archive {
     static final int PAGE = 2_000;
     static final int MOST_FOUND = 100;
 
-    private static final String STATE =
-            "select sources, %s, %s, now() as now, now() - retention as cutoff from {schema}.archive_state"
-                    .formatted(Periods.sql("archived"), Periods.sql("stable"));
+    private static final Instant END = Instant.parse("9999-01-01T00:00:00Z");
+
+    /** It is complete from its beginning, or from its last deleted message on. */
+    private static final String STATE = """
+        select id, sources, now(), greatest(since, (select max(lost_until) from {schema}.archive_type)), since
+          from {schema}.archive_state
+         where exists (select from {schema}.archive_type) or exists (select from {schema}.archive)""";
 
     private static final String MAY_READ = "select where has_table_privilege(to_regclass('{schema}.' || ?), 'select')";
 
-    private static final String COLUMNS =
-            """
-        %s, lane, id, %s, is_promised, exchange, routing_key, type,
-        must_route and type <> all(array(select type from {schema}.service_publication where kind = 'event')),
-        source, message_id, %s, subject, coalesce(octet_length(body), -1)""".formatted(EpochMicros.sql("created_at"), EpochMicros.sql("sent_at"), EpochMicros.sql("time"));
-
-    private static final String NEXT = """
-        select %s from {schema}.archive where (created_at, lane, id) > (?, ?::smallint, ?) and created_at <= ?
-         order by created_at, lane, id limit ?""".formatted(COLUMNS);
-
     /** Only the ids have an index. */
     private static final String FIND = """
-        select %s from {schema}.archive
-         where ctid = any(array(
-                   select ctid from {schema}.archive where message_id = any(?::text[])
-                   union all
-                   (select ctid from (select ctid, subject, correlation_id from {schema}.archive order by created_at desc limit ?) a
-                     where subject = any(?::text[]) or correlation_id = any(?::text[]) limit %s)))""".formatted(COLUMNS, MOST_FOUND);
+        select exchange, routing_key, source, message_id, type, subject, time, sent_at from {schema}.archive
+         where is_promised and ctid = any(array(
+            select ctid from {schema}.archive where message_id = any(?::text[])
+            union all
+            (select ctid from (select ctid, subject, correlation_id from {schema}.archive order by sent_at desc limit ?) a
+              where subject = any(?::text[]) or correlation_id = any(?::text[]) limit %s)))""".formatted(MOST_FOUND);
 
-    private static final String MORE = "select from {schema}.archive order by created_at desc offset ? limit 1";
+    private static final String MORE = "select from {schema}.archive order by sent_at desc offset ? limit 1";
+
+    private static final String PAGE_END =
+            "select sent_at from {schema}.archive where sent_at > ? order by sent_at offset 50000 limit 1";
+
+    private static final String BEGINS = "select greatest(?, max(lost_until)) from {schema}.archive_type";
 
     /**
      * Selects the ids of which the service lacks the copy of this time, with a later copy if it has one. One statement,
@@ -71,15 +69,21 @@ public final class Archive {
 
     private static final String BLANK = """
         update {schema}.archive set body = null
-         where created_at between ? and ? and subject = ? and body is not null""";
+         where sent_at > ? and sent_at <= ? and subject = ? and body is not null""";
 
     private final Service service;
+    private final UUID id;
     private final List<String> sources;
-    private final Periods archived;
-    private final Periods stable;
     private final Instant now;
-    private final Instant cutoff;
-    private Places places = Places.NONE;
+    private final Instant begins;
+    private final Instant since;
+
+    /** A message without its body. */
+    record Message(Route route, String source, String id, String type, @Nullable String subject, Times times) {}
+
+    record Route(String exchange, String key) {}
+
+    record Times(Instant own, Instant sent) {}
 
     /** A copy of a message that its work has published again. */
     record Repetition(
@@ -87,19 +91,17 @@ public final class Archive {
 
     private Archive(Service service, ResultSet state) throws SQLException {
         this.service = service;
-        this.sources = List.of((String[]) state.getArray(1).getArray());
-        this.archived = Periods.read(state, 2);
-        this.stable = Periods.read(state, 3);
-        this.now = timeIn(state, 4);
-        this.cutoff = timeIn(state, 5);
+        this.id = state.getObject(1, UUID.class);
+        this.sources = List.of((String[]) state.getArray(2).getArray());
+        this.now = timeIn(state, 3);
+        this.begins = timeIn(state, 4);
+        this.since = timeIn(state, 5);
     }
 
-    /** Returns empty if the service keeps no archive. */
+    /** Returns empty if the service has published nothing, or has tables from before healing. */
     public static Optional<Archive> of(Service service) throws SQLException {
-        var archive =
-                service.query(STATE, row -> new Archive(service, row)).stream().findFirst();
-        if (archive.isPresent()) archive.get().places = Places.of(service);
-        return archive;
+        if (!mayRead(service, "archive_type")) return Optional.empty();
+        return service.query(STATE, row -> new Archive(service, row)).stream().findFirst();
     }
 
     public static boolean mayRead(Service service, String table) throws SQLException {
@@ -124,53 +126,37 @@ public final class Archive {
         return sources;
     }
 
-    Places places() {
-        return places;
-    }
-
-    Periods archived() {
-        return archived;
-    }
-
-    Periods stable() {
-        return stable;
+    UUID id() {
+        return id;
     }
 
     Instant now() {
         return now;
     }
 
-    /** Returns the time of the first messages that it should have. */
-    Instant start() {
-        return archived.bounds().isEmpty()
-                ? now
-                : Collections.max(List.of(archived.bounds().getFirst(), cutoff));
+    /** Returns the time from which it had each message at its moment. */
+    Instant begins() {
+        return begins;
     }
 
-    /** Returns whether the retention may delete a message of this time while an audit runs. */
-    boolean isExpiring(Instant time) {
-        return time.isBefore(cutoff.plus(Duration.ofHours(1)));
+    /** Returns the time from which it has kept messages. */
+    Instant since() {
+        return since;
     }
 
-    /** Returns the next messages; none at the end. */
-    List<Archived> after(Archived.Key last) throws SQLException {
-        if (Thread.currentThread().isInterrupted()) throw new SQLException("interrupted", "57014");
-        return ByIndex.read(
-                service, bound -> bound.query(NEXT, this::read, last.createdAt(), last.lane(), last.id(), now, PAGE));
+    /** Returns the same as {@link #begins} after the deletions since then. */
+    Instant beginsNow() throws SQLException {
+        return service.query(BEGINS, row -> timeIn(row, 1), begins).getFirst();
     }
 
-    private Archived read(ResultSet row) throws SQLException {
-        return new Archived(
-                this,
-                new Archived.Key(EpochMicros.read(row, 1), row.getInt(2), row.getLong(3)),
-                EpochMicros.read(row, 4),
-                row.getBoolean(5),
-                new Archived.Address(row.getString(6), row.getString(7), row.getString(8), row.getBoolean(9)),
-                row.getString(10),
-                row.getString(11),
-                EpochMicros.read(row, 12),
-                row.getString(13),
-                row.getInt(14));
+    private static Message read(ResultSet row) throws SQLException {
+        return new Message(
+                new Route(row.getString(1), row.getString(2)),
+                row.getString(3),
+                row.getString(4),
+                row.getString(5),
+                OrderKey.realSubject(row.getString(6)),
+                new Times(timeIn(row, 7), timeIn(row, 8)));
     }
 
     /** Returns the ids of the messages that are neither here nor in the outbox, each with a later copy if there is one. */
@@ -196,9 +182,9 @@ public final class Archive {
     }
 
     /** Returns the messages with these ids, and among the newest ones those with such a subject or correlation id. */
-    List<Archived> find(Collection<String> ids, long window) throws SQLException {
+    List<Message> find(Collection<String> ids, long window) throws SQLException {
         Object all = ids.toArray(String[]::new);
-        return service.query(FIND, this::read, all, window, all, all);
+        return service.query(FIND, Archive::read, all, window, all, all);
     }
 
     boolean hasMoreThan(long messages) throws SQLException {
@@ -206,20 +192,17 @@ public final class Archive {
                 && !service.query(MORE, row -> true, messages).isEmpty();
     }
 
-    /** Deletes the bodies of a subject's messages, and returns their number. The audit still counts the messages. */
-    public long blank(String subject, String who, String why) throws SQLException {
+    /** Deletes the bodies of a subject's messages, also in the tables of preview 6. Returns their number. */
+    public static long blank(Service service, String subject, String who, String why) throws SQLException {
         var action = new Action(who, "archive blank", "subject " + subject, why);
         long count = 0;
-        for (var page = after(Archived.Key.before(Instant.EPOCH));
-                !page.isEmpty();
-                page = after(page.getLast().key())) {
-            var own =
-                    page.stream().filter(each -> subject.equals(each.subject())).toList();
-            if (!own.isEmpty())
-                count += service.act(
-                        action,
-                        bound -> bound.update(
-                                BLANK, own.getFirst().createdAt(), own.getLast().createdAt(), subject));
+        for (var after = Instant.EPOCH; !after.equals(END); ) {
+            var from = after;
+            var until = service.query(PAGE_END, row -> timeIn(row, 1), from).stream()
+                    .findFirst()
+                    .orElse(END);
+            count += service.act(action, bound -> bound.update(BLANK, from, until, subject));
+            after = until;
         }
         return count;
     }

@@ -7,12 +7,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What has become of an archived message in one queue, as an audit would count it.
+ * What has become of an archived message in one queue.
  *
  * @param service that of the queue; the publisher if no queue here gets the message
  * @param queue null in that case
@@ -27,8 +28,15 @@ public record Delivery(
         @Nullable String queue,
         @Nullable Fate fate) {
 
-    /** A story must not wait for a whole archive. */
-    private static final int PAGES_OF_EVIDENCE = 2;
+    private static final String TRACE = """
+        select case when {schema}.inbox_knows(m.queue, m.source, m.id) then 'HANDLED'
+                    when u.reason = 'body-gone' and u.state = 'DEAD' then 'MISSING'
+                    when u.state = 'DEAD' then 'PARKED'
+                    when u.state = 'DISCARDED' then 'DISCARDED'
+                    when u.state is not null then 'UNDER_WAY'
+                    when m.time < (select forgotten_before from {schema}.inbox_horizon) then 'FORGOTTEN' end
+          from (select ?::text, ?::text, ?::text, ?::timestamptz) m (queue, source, id, time)
+          left join {schema}.unhandled u on (u.queue, u.source, u.message_id) = (m.queue, m.source, m.id)""";
 
     private static final String NO_RIGHT = "42501";
 
@@ -64,48 +72,68 @@ public record Delivery(
     }
 
     private static Found find(List<Service> services, Collection<String> ids, long window) throws SQLException {
-        var readable = new ArrayList<Service>();
-        boolean hasArchive = false;
-        for (var each : services)
-            if (Archive.mayRead(each, "archive") && Archive.mayRead(each, "inbox")) {
-                readable.add(each);
-                hasArchive = hasArchive || Archive.of(each).isPresent();
-            }
-        if (!hasArchive || ids.isEmpty()) return Found.NONE;
-        var landscape = new Landscape(readable, List.of(), PAGES_OF_EVIDENCE);
+        var archives = new ArrayList<Archive>();
+        for (var each : services) Archive.of(each).ifPresent(archives::add);
+        if (archives.isEmpty() || ids.isEmpty()) return Found.NONE;
+        var subscribers = new ArrayList<Subscriber>();
+        for (var each : services) subscribers.addAll(Subscriber.allOf(each));
         var all = new ArrayList<Delivery>();
         boolean isCut = false;
-        for (var archive : landscape.archives()) {
+        for (var archive : archives) {
             var messages = archive.find(ids, window);
             isCut |= messages.size() >= Archive.MOST_FOUND || archive.hasMoreThan(window);
-            all.addAll(of(landscape, archive, messages));
+            for (var message : messages) all.addAll(of(archive, message, subscribers));
         }
         all.sort(Comparator.comparing(Delivery::sentAt));
         return new Found(all, isCut);
     }
 
-    private static List<Delivery> of(Landscape landscape, Archive archive, List<Archived> messages)
+    private static List<Delivery> of(Archive archive, Archive.Message message, List<Subscriber> subscribers)
             throws SQLException {
         var all = new ArrayList<Delivery>();
-        var unclaimed = new ArrayList<>(messages);
-        for (var subscriber : landscape.subscribers()) {
-            var own = landscape.meantFor(subscriber, messages);
-            var fates = landscape.fatesOf(subscriber, own);
-            for (int i = 0; i < own.size(); i++)
-                all.add(of(own.get(i), subscriber.service(), subscriber.queue(), fates.get(i)));
-            unclaimed.removeAll(own);
+        for (var each : subscribers) {
+            var fate = fateOf(archive, message, each);
+            if (fate != null) all.add(of(archive, message, each.service(), each.queue(), fate));
         }
-        for (var each : unclaimed) all.add(of(each, archive.service(), null, null));
-        return all;
+        return all.isEmpty() ? List.of(of(archive, message, archive.service(), null, null)) : all;
     }
 
-    private static Delivery of(Archived message, Service service, @Nullable String queue, @Nullable Fate fate) {
+    /** Returns null if the message is not meant for the queue. One that hears only other archives is another tenant's. */
+    private static @Nullable Fate fateOf(Archive archive, Archive.Message message, Subscriber subscriber)
+            throws SQLException {
+        var state = subscriber.state();
+        var route = message.route();
+        var starts = state.starts().stream()
+                .filter(each -> !each.isUnbound() && each.takes(route.exchange(), route.key()))
+                .toList();
+        if (starts.isEmpty() || (route.exchange().isEmpty() && !route.key().equals(state.queue()))) return null;
+        var trace = subscriber
+                .service()
+                .query(TRACE, row -> Optional.ofNullable(row.getString(1)), state.queue(), message.source(), message.id(), message.times().own())
+                .getFirst();
+        if (trace.isPresent()) return Fate.valueOf(trace.get());
+        if (!state.heals()) return Fate.NOT_HEALED;
+        var cursor = state.cursorInto(archive.id(), route.exchange());
+        if (cursor == null)
+            return state.cursors().stream().anyMatch(each -> each.publishers().contains(message.source()))
+                    ? null
+                    : Fate.UNDER_WAY;
+        var sentAt = message.times().sent().minusMillis(cursor.heard().offsetMillis());
+        boolean isPassed = starts.stream()
+                .map(cursor::completeUntil)
+                .allMatch(until -> until != null && !until.isBefore(sentAt));
+        if (isPassed) return Fate.NOT_OWED;
+        return cursor.heard().lacking() > 0 ? Fate.MISSING : Fate.UNDER_WAY;
+    }
+
+    private static Delivery of(
+            Archive archive, Archive.Message message, Service service, @Nullable String queue, @Nullable Fate fate) {
         return new Delivery(
-                message.archive().service().name(),
+                archive.service().name(),
                 message.id(),
-                message.address().type(),
+                message.type(),
                 message.subject(),
-                message.sentAt(),
+                message.times().sent(),
                 service.name(),
                 queue,
                 fate);
@@ -116,7 +144,7 @@ public record Delivery(
     }
 
     public boolean isUnknown() {
-        return fate != null && fate.isIn(Fate.Column.UNKNOWN);
+        return fate == Fate.NOT_HEALED || fate == Fate.FORGOTTEN;
     }
 
     /** Returns a word or two, such as {@code missing}. */
@@ -139,7 +167,6 @@ public record Delivery(
 
     /** Returns more words on the state; empty if it needs none. */
     public String detail() {
-        if (fate == Fate.MISSING) return "it was sent, and neither took effect nor waits. A repair brings it back";
         return fate == null ? "" : fate.reason();
     }
 }

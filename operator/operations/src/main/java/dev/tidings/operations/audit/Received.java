@@ -37,8 +37,8 @@ record Received(
      * PostgreSQL would read the index from the consumer's first row for each page.
      */
     private static final String HANDLED = """
-        select source, id, %1$s, %2$s, min({run}), case when count(*) > 2 then array(select %3$s from %5$s) end,
-               case when count(*) > 2 then array(select {run} from %5$s) end, %4$s
+        select source, id, %1$s, %2$s, min(run), case when count(*) > 2 then array(select %3$s from %5$s) end,
+               case when count(*) > 2 then array(select run from %5$s) end, %4$s
           from {schema}.inbox i
          where consumer = ? and (source, id) > (?, ?) and (time >= ? or time = 'epoch')
          group by consumer, source, id order by consumer, source, id limit ?""".formatted(
@@ -62,7 +62,7 @@ record Received(
 
     /** Visits the messages from a time on, a page at a time. */
     static void readAll(Subscriber subscriber, Instant from, Visit visit) throws SQLException {
-        for (var sql : List.of(HANDLED.replace("{run}", subscriber.keepsMarks() ? "run" : "null::text"), STORED))
+        for (var sql : List.of(HANDLED, STORED))
             for (var page = next(subscriber, sql, from, "", "");
                     !page.isEmpty();
                     page = next(

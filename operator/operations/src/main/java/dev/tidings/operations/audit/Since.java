@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 
-/** The start of an audit or a repair, as people write it. */
+/** The start of an audit or a seek, as people write it. */
 public final class Since {
 
     private Since() {}

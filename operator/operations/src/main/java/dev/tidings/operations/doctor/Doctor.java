@@ -174,9 +174,6 @@ public final class Doctor {
         if (management != null)
             examination.run(new QueueApplications(
                     management, known.keySet(), databaseChecks.sharedQueues().storesOfInstances()));
-        if (management != null)
-            for (var service : services)
-                examination.of(service.name()).run(new VanishedParts.Bindings(service, management));
         for (var queue : databaseChecks.paused()) known.putIfAbsent(queue, new WatchedQueue(queue, false));
         boolean wholeVhost = request.schemas().isEmpty() && request.queues().isEmpty();
         examination.run(new QueuePolicies(management, known.values(), wholeVhost));

@@ -9,11 +9,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Check that the last audit has found no missing messages, and none that a publisher has lost. */
+/** Check that no lost message waits for a person, and that the last audit has found none that a publisher has lost. */
 record MissingMessages(Tables tables) implements Check {
-
-    private static final String MAY_READ =
-            "select where has_table_privilege(to_regclass('{schema}.archive_queue'), 'select')";
 
     @Override
     public String about() {
@@ -22,7 +19,7 @@ record MissingMessages(Tables tables) implements Check {
 
     @Override
     public List<Finding> look() throws SQLException {
-        if (tables.service().query(MAY_READ, row -> true).isEmpty()) return List.of();
+        if (!Archive.mayRead(tables.service(), "queue_cursor")) return List.of();
         var found = new ArrayList<>(
                 tables.service().query(PostgresTroubles.MISSING, row -> finding(row.getString(1), row.getLong(2))));
         if (Archive.mayRead(tables.service(), "archive_loss"))
@@ -47,8 +44,7 @@ record MissingMessages(Tables tables) implements Check {
                         TroubleKind.MESSAGES_MISSING,
                         queue,
                         "queue " + queue,
-                        "messages that were sent, and neither took effect nor wait: " + count,
-                        "Bring them back: " + Tool.COMMAND + " repair " + queue)
-                .saying("The audit has found " + Sentences.count(count, "message") + " that " + queue + " has lost.");
+                        "messages that it has lost, and that wait for a person: " + count, "See what a repair would do: " + Tool.COMMAND + " repair " + queue)
+                .saying("The queue " + queue + " has lost " + Sentences.count(count, "message") + ", as by a restore.");
     }
 }

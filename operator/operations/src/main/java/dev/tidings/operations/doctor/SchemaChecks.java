@@ -20,7 +20,6 @@ final class SchemaChecks {
     private final Check projections;
     private final Check jobs;
     private final Check missing;
-    private final Check vanished;
     private final Check instances;
 
     SchemaChecks(Tables tables, Duration maxAge) {
@@ -36,7 +35,6 @@ final class SchemaChecks {
         this.projections = new ProjectionProgress(tables);
         this.jobs = new StalledJobs(tables);
         this.missing = new MissingMessages(tables);
-        this.vanished = new VanishedParts(tables);
         this.instances = new InstanceNotes(tables);
     }
 
@@ -65,7 +63,6 @@ final class SchemaChecks {
             case PROJECTION_PARKED, PROJECTION_BEHIND, PROJECTION_STOPPED, APPEND_OPEN -> List.of(projections);
             case JOB_STALLED -> List.of(jobs);
             case MESSAGES_MISSING, CHANGES_LOST -> List.of(missing);
-            case TOPOLOGY_LOST, EVENTS_UNROUTED -> List.of(vanished);
             case QUEUE_LATE,
                     OVER_AGE_BUDGET,
                     CIRCUIT_BREAKER_OPEN,
@@ -79,7 +76,7 @@ final class SchemaChecks {
                     QUEUE_LEFT,
                     BINDING_LEFT,
                     RISKY_SETUP,
-                    BROKER_REFUSES,
+                    HEALING_REFUSED, BROKER_REFUSES,
                     BROKER_BLOCKED,
                     BROKER_DISCONNECTED -> List.of(instances);
             // BrokerInspection asks the broker, and ServiceHealth asks the service.

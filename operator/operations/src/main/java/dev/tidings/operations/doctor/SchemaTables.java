@@ -20,7 +20,7 @@ final class SchemaTables implements Check {
     private static final int OF_PREVIEW_6 = 32;
 
     private static final Set<String> AFTER_PREVIEW_6 =
-            Set.of("outbox_subject", "outbox_link", "queue_start", "queue_turn", "queue_holder", "queue_passed");
+            Set.of("outbox_subject", "outbox_link", "queue_start", "queue_turn", "queue_holder", "queue_passed", "archive_type", "archive_step", "archive_reader", "archive_erasure", "queue_cursor", "queue_progress");
 
     private final StoreInspection store;
     private final List<String> there;

@@ -46,13 +46,14 @@ public record WatchedQueue(
     /** Returns a note if it is right that the queue has no consumer. */
     Optional<Finding> idleOnPurpose(long waiting) {
         if (use == Use.MOVING) return Optional.of(note("takes part in a move; waiting messages: " + waiting));
-        if (waiting > 0 || (use != Use.LEFT && use != Use.VACATED)) return Optional.empty();
+        if (waiting > 0 || use == Use.UNRECORDED) return Optional.empty();
+        if (use == Use.WANTED) return Optional.of(note("has no consumer, and is empty"));
         return Optional.of(note("is left over, and empty. When no rollback needs it, run: " + removal()));
     }
 
     /** On Kafka, a new queue exists only after its move. */
     Optional<Finding> missingOnPurpose() {
-        return use == Use.LEFT ? Optional.empty() : idleOnPurpose(0);
+        return use == Use.LEFT || use == Use.WANTED ? Optional.empty() : idleOnPurpose(0);
     }
 
     private Finding note(String what) {

@@ -84,10 +84,10 @@ record ScannedTable(Place place, String name, Order order, String since, List<Co
                     Place.ARCHIVE,
                     "archive",
                     new Order(
-                            "t.created_at desc, t.lane desc, t.id desc",
-                            "trunc(extract(epoch from t.created_at) * 1000000) || '_' || t.lane || '_' || t.id",
+                            "t.sent_at desc, t.lane desc, t.id desc",
+                            "trunc(extract(epoch from t.sent_at) * 1000000) || '_' || t.lane || '_' || t.id",
                             "\\d{1,18}_-?\\d{1,4}_[0-8]?\\d{1,18}",
-                            "(t.created_at, t.lane, t.id) < (timestamptz 'epoch' + (? || ' microseconds')::interval, ?::smallint, ?::bigint)"),
+                            "(t.sent_at, t.lane, t.id) < (timestamptz 'epoch' + (? || ' microseconds')::interval, ?::smallint, ?::bigint)"),
                     "t.created_at",
                     List.of(BODY)));
 

@@ -38,12 +38,6 @@ record QueueTables(Service service, String queue) {
             "queue_turn where queue",
             "inbox_consumer where consumer");
 
-    private static final String HAS_TOPOLOGY =
-            "select where has_table_privilege(to_regclass('{schema}.service_topology'), 'delete')";
-
-    private static final String FORGET_TOPOLOGY =
-            "delete from {schema}.service_topology where kind = 'queue' and name in (?, ?)";
-
     long stored() throws SQLException {
         return service.query(STORED, row -> row.getLong(1), queue).getFirst();
     }
@@ -87,7 +81,6 @@ record QueueTables(Service service, String queue) {
         service.update("update {schema}.service_revision set revision = revision + 1 where singleton");
         long deleted = 0;
         for (var rows : RECORDS) deleted += service.update("delete from {schema}." + rows + " = ?", queue);
-        if (!service.query(HAS_TOPOLOGY, row -> true).isEmpty()) service.update(FORGET_TOPOLOGY, queue, queue + ".dlq");
         return deleted > 0;
     }
 }

@@ -2,22 +2,27 @@ package dev.tidings.operations.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.internal.cursor.Cursor;
+import dev.tidings.internal.cursor.CursorRecords;
+import dev.tidings.internal.cursor.QueueCursors;
+import dev.tidings.internal.cursor.Start;
 import dev.tidings.operations.OwnService;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.services.Answers;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class AuditSizeTest {
 
-    private static final String QUEUE = """
-        insert into {schema}.archive_state
-        select true, '7 days', '{}', '{urn:shop}', week, week from multirange(tstzrange(now() - interval '7 days', null)) week;
-        insert into {schema}.service_queue values ('urn:mails', 'mails', null, true)""";
+    private static final String ARCHIVE = """
+        update {schema}.archive_state set since = now() - interval '1 day';
+        insert into {schema}.archive_type values ('orders', '', 'placed', now())""";
 
-    /** The archive knows none of them. Long ids make a large index of few rows. */
+    /** They are another publisher's. Long ids make a large index of few rows. */
     private static final String HANDLED = """
         insert into {schema}.inbox
         select 'mails', 'urn:other', lpad(n::text, 200, '0'), now(), now() from generate_series(%d, %d) n""";
@@ -31,12 +36,28 @@ class AuditSizeTest {
 
     @Test
     void the_pages_that_an_audit_reads_grow_no_faster_than_the_inbox() throws SQLException {
-        own.execute(QUEUE);
+        own.execute(ARCHIVE);
+        addCursor();
         own.execute(HANDLED.formatted(1, 2 * Archive.PAGE));
         long few = pagesOfAnAudit();
         own.execute(HANDLED.formatted(2 * Archive.PAGE + 1, 16 * Archive.PAGE));
 
         assertThat(pagesOfAnAudit()).isBetween(4 * few, 10 * few);
+    }
+
+    private void addCursor() throws SQLException {
+        var cursors = own.service().store().cursors();
+        var store = cursors.read();
+        var now = store.now();
+        var archive = Archive.of(own.service()).orElseThrow().id();
+        var heard = new Cursor.Heard(now, 0, Instant.EPOCH, false, 0, null);
+        var state = new QueueCursors(
+                new QueueCursors.Role("mails", null, ""),
+                List.of(Start.pending("orders", "#").from(now, null)),
+                List.of(new Cursor("orders", archive, List.of("urn:shop"), Map.of("#", now), heard)),
+                new QueueCursors.Past(now, true, null, false, store.server(), Instant.EPOCH),
+                QueueCursors.Consent.NONE);
+        cursors.write(new CursorRecords.Stored(state, 1, Instant.EPOCH), 0, store.server());
     }
 
     private long pagesOfAnAudit() throws SQLException {

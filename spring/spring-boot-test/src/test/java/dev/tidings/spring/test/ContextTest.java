@@ -146,14 +146,7 @@ class ContextTest {
                 .filteredOn(table -> !TestTables.CLEARED.contains(table))
                 .containsExactlyInAnyOrder(
                         "announcement",
-                        "archive",
-                        "archive_instance",
-                        "archive_loss",
-                        "archive_outside",
-                        "archive_place",
-                        "archive_queue",
-                        "archive_state",
-                        "event_definition",
+                        "archive_loss", "archive_state", "archive_step", "archive_type","event_definition",
                         "event_projection",
                         "event_projector",
                         "inbox_consumer",
@@ -164,7 +157,7 @@ class ContextTest {
                         "outbox_lane",
                         "outbox_relay",
                         "queue_holder",
-                        "queue_start",
+                        "queue_progress", "queue_start",
                         "queue_turn",
                         "recurrence",
                         "saga_wait_step",
@@ -178,7 +171,7 @@ class ContextTest {
                         "service_queue",
                         "service_revision",
                         "service_saga_step",
-                        "service_topology",
+                        
                         "service_trend"));
     }
 

@@ -6,6 +6,7 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.background.BackgroundTask;
+import dev.tidings.internal.broker.CreatedQueues;
 import dev.tidings.internal.broker.Removal;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Calls;
@@ -51,6 +52,7 @@ public final class Supervisor {
     private final Registry registry;
     private final RegistryKeeper keeper;
     private final Starts starts;
+    private final CreatedQueues created = new CreatedQueues();
     private final BackgroundTask task;
     private final List<Declaration> pending = new CopyOnWriteArrayList<>();
     private final Map<Topology.Binding, Instant> wantedSince = new ConcurrentHashMap<>();
@@ -86,6 +88,10 @@ public final class Supervisor {
 
     public Starts starts() {
         return starts;
+    }
+
+    public CreatedQueues created() {
+        return created;
     }
 
     public boolean isDeclaring() {
@@ -204,6 +210,7 @@ public final class Supervisor {
             cluster.keyTypes().record(topic);
         }
         registry.addTopics(present.values());
+        for (var queue : topology.queues()) if (isNew(queue)) created.add(queue);
         bind(topology);
         registry.addQueues(topology.queues().stream()
                 .filter(queue -> !missing.containsKey(cluster.layout().topicOf(queue)))
@@ -214,6 +221,16 @@ public final class Supervisor {
         if (topology.equals(wanted) && !waitsForOthers)
             cluster.state().connected(cluster.settings().servers());
         return missing;
+    }
+
+    /** A group with offsets or members belongs to another program, from which the queue takes over. */
+    private boolean isNew(String queue) {
+        if (Layout.isDeadLetters(queue) || registry.hasQueue(queue) || !keeper.isComplete()) return false;
+        try {
+            return cluster.committed(queue).isEmpty() && new Lags(cluster).membersOf(queue) == 0;
+        } catch (AuthorizationException e) {
+            return false;
+        }
     }
 
     /** Removes the forbidden topics that no queue reads, unless others are missing too: a failed start lists them all. */

@@ -1,5 +1,6 @@
 package dev.tidings.postgres.internal.inbox;
 
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.postgres.internal.jdbc.StoredText;
 import dev.tidings.spi.store.Failure;
 import java.sql.PreparedStatement;
@@ -28,6 +29,12 @@ record KeptState(
         var after = failure.retryAfter();
         int ended = failure.attempts() - failure.deaths();
         return new KeptState(after == null ? "DEAD" : RETRY, after, failure.attempts(), ended, failure);
+    }
+
+    static KeptState of(FollowerRecords.Fetched fetched) {
+        var parked = fetched.parked();
+        if (parked != null) return of(parked);
+        return fetched.follower().message().blocks() ? behind() : new KeptState(RETRY, Duration.ZERO, 0, 0, null);
     }
 
     /** The state during the first attempt. */

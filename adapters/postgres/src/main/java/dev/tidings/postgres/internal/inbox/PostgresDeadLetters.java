@@ -7,7 +7,6 @@ import dev.tidings.deadletter.DeadLetterGroup;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.deadletter.UnhandledViews.ContentRow;
 import dev.tidings.internal.deadletter.UnhandledViews.GroupRow;
-import dev.tidings.internal.run.FirstRun;
 import dev.tidings.internal.store.DeadLetterRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
@@ -43,10 +42,6 @@ public final class PostgresDeadLetters implements DeadLetterRecords {
 
     private static final String NOW = "select clock_timestamp() as now";
 
-    /** The person accepts that a repaired message has another result than at first. */
-    private static final String ACCEPTED = """
-        case when reason = '%s' then jsonb_set(properties, '{headers,%s}', '""') else properties end""".formatted(FirstRun.DIFFERS, FirstRun.HEADER);
-
     /**
      * Skips locked rows, because somebody else is changing them. The ids are an array, so that the planner uses the
      * key. A replayed message keeps its place in the order of its subject.
@@ -54,17 +49,17 @@ public final class PostgresDeadLetters implements DeadLetterRecords {
     private static final String REPLAY = """
         update {schema}.unhandled
            set state = 'RETRY', due_at = clock_timestamp(), attempts = 0, ended = 0, awaits_version_since = null,
-               replays = replays + 1, replay = ?, properties = {accepted}
+               replays = replays + 1, replay = ?
          where id = any(array(select id from {schema}.unhandled where state = 'DEAD' and id > ? and {filter}
                                order by id limit ? for update skip locked))
-        returning id""".replace("{accepted}", ACCEPTED);
+        returning id""";
 
     private static final String REPLAY_ONE = """
         update {schema}.unhandled
            set state = 'RETRY', due_at = clock_timestamp(), attempts = 0, ended = 0, awaits_version_since = null,
-               replays = replays + 1, replay = ?, properties = {accepted},
+               replays = replays + 1, replay = ?,
                edited_body = coalesce(?, edited_body)
-         where id = ? and state = 'DEAD'""".replace("{accepted}", ACCEPTED);
+         where id = ? and state = 'DEAD'""";
 
     private static final String FAILED_AGAIN = """
         select count(*) from {schema}.unhandled where replay = ? and (state = 'DEAD' or ended > 0)""";

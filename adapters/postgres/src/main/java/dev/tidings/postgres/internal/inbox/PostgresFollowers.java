@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The rows of {@code unhandled} that wait for a predecessor, and the instances that may hold one. */
@@ -19,6 +20,13 @@ public record PostgresFollowers(Database database, Schema schema, PostgresUnhand
     private static final String WAKE = "select {schema}.unhandled_wake(?, ?)";
     private static final String UNBLOCK = "select {schema}.unhandled_unblock(?, ?)";
     private static final String STOP_WAITING = "select {schema}.unhandled_stop_waiting(?, ?)";
+
+    private static final String BACKLOG = "select {schema}.unhandled_fetched_backlog(?, ?)";
+    private static final String END_SHORT_WAITS = "select {schema}.unhandled_end_short_waits(?, ?, ?)";
+
+    private static final String UNREADABLE = """
+        select properties ->> 'messageId' from {schema}.unhandled
+         where queue = ? and source is null and properties ->> 'messageId' = any(?)""";
 
     private static final String HOLD = """
         insert into {schema}.queue_holder (queue, instance, since, expires_at)
@@ -34,6 +42,27 @@ public record PostgresFollowers(Database database, Schema schema, PostgresUnhand
     @Override
     public boolean store(List<Follower> followers) throws SQLException {
         return unhandled.storeFollowers(followers);
+    }
+
+    @Override
+    public void storeFetched(List<Fetched> messages) throws SQLException {
+        unhandled.storeFetched(messages);
+    }
+
+    @Override
+    public int fetchedBacklog(String queue, int limit) throws SQLException {
+        return Statements.rows(database, schema.in(BACKLOG), row -> row.getInt(1), queue, limit).getFirst();
+    }
+
+    @Override
+    public Set<String> unreadable(String queue, Collection<String> ids) throws SQLException {
+        return Set.copyOf(Statements.rows(
+                database, schema.in(UNREADABLE), row -> row.getString(1), queue, ids.toArray(String[]::new)));
+    }
+
+    @Override
+    public void endShortWaits(String queue, Collection<String> publishers, long stamp) throws SQLException {
+        Statements.run(database, schema.in(END_SHORT_WAITS), queue, publishers.toArray(String[]::new), stamp);
     }
 
     @Override

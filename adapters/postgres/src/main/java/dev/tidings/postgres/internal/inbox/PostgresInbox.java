@@ -9,6 +9,7 @@ import dev.tidings.postgres.internal.jdbc.HeldWrites;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
+import dev.tidings.postgres.internal.jdbc.Statements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -16,6 +17,7 @@ import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.postgresql.util.PSQLException;
@@ -57,10 +59,20 @@ public final class PostgresInbox implements Inbox {
          where (select min(abs(extract(epoch from i.time - k.time))) from {schema}.inbox i
                  where (i.consumer, i.source, i.id) = (k.consumer, k.source, k.id) and i.time <> 'epoch') > ?""";
 
+    /** The expressions are those of the index {@code inbox_run}. */
+    private static final String MARKED = """
+        select source, id, run from {schema}.inbox
+         where consumer = ? and run is not null and (length(run) > 28) = any('{f,t}'::boolean[]) and left(run, 18) = any(?)""";
+
+    private static final String NAMED_RUNS = """
+        select from {schema}.inbox where consumer = ? and run is not null and (length(run) > 28) > false
+         order by length(run) > 28, left(run, 18) limit 1""";
+
     /** A held write lacks this, because a duplicate must keep the commit behind it from running. */
     private static final String UNLESS_KNOWN = " on conflict do nothing";
 
     private final Database database;
+    private final Schema schema;
     private final InboxUpkeep upkeep;
     private final String look;
     private final String lookForAll;
@@ -71,6 +83,7 @@ public final class PostgresInbox implements Inbox {
 
     public PostgresInbox(Database database, Schema schema, boolean changesPartitions) {
         this.database = database;
+        this.schema = schema;
         this.upkeep = new InboxUpkeep(database, schema, changesPartitions);
         this.look = schema.in(LOOK);
         this.lookForAll = schema.in(LOOK_FOR_ALL);
@@ -94,6 +107,21 @@ public final class PostgresInbox implements Inbox {
                 return sightings;
             }
         });
+    }
+
+    @Override
+    public List<Marked> markedWith(String consumer, Collection<String> origins) throws SQLException {
+        return Statements.rows(
+                database,
+                schema.in(MARKED),
+                row -> new Marked(row.getString(1), row.getString(2), row.getString(3)),
+                consumer,
+                origins.toArray(String[]::new));
+    }
+
+    @Override
+    public boolean hasNamedRuns(String consumer) throws SQLException {
+        return !Statements.rows(database, schema.in(NAMED_RUNS), row -> true, consumer).isEmpty();
     }
 
     @Override

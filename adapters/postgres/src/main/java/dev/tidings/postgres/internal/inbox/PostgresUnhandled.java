@@ -53,11 +53,23 @@ public final class PostgresUnhandled implements UnhandledMessages {
                and not {schema}.inbox_knows(queue, source, message_id)
             returning id, claim, attempts""";
 
-    /** A body that nobody could read does not prove that another body with its id is a duplicate. */
+    /**
+     * A body that nobody could read does not prove that another body with its id is a duplicate. A dead letter without a
+     * body goes.
+     */
     private static final String FREE_ID = """
-            update {schema}.unhandled set source = null, message_id = null, time = null, blocks = false
-             where queue = ? and source = ? and message_id = ? and body <> ?
-               and due_at is null and reason in ('invalid-data', 'malformed', 'too-large', 'too-deep')""";
+        with letter as (
+            select id, state = 'DEAD' and reason = 'body-gone' as goes from {schema}.unhandled
+             where queue = ? and source = ? and message_id = ? and body <> ? and due_at is null
+               and (reason in ('invalid-data', 'malformed', 'too-large', 'too-deep') or state = 'DEAD' and reason = 'body-gone')
+               for update),
+        gone as (delete from {schema}.unhandled where id = (select id from letter where goes)),
+        freed as (update {schema}.unhandled set source = null, message_id = null, time = null, blocks = false
+                   where id = (select id from letter where not goes))
+        select from letter""";
+
+    private static final String LOCK_ALL = "select {schema}.lock_subject(?, s) from unnest(?::text[]) s";
+    private static final String AFTER_FETCH = "select {schema}.unhandled_fetched(?, ?)";
 
     /** With this lock, ids of a subject rise in the order of the commits. */
     private static final String ALONE = "select {schema}.lock_subject(?, ?)";
@@ -66,6 +78,7 @@ public final class PostgresUnhandled implements UnhandledMessages {
             "select {schema}.unhandled_before(?, ?, ?, %1$d, %1$d) is not null".formatted(Long.MAX_VALUE);
 
     private final Database database;
+    private final Schema schema;
     private final Sequences sequences;
     private final String store;
     private final String storeAll;
@@ -77,6 +90,7 @@ public final class PostgresUnhandled implements UnhandledMessages {
 
     public PostgresUnhandled(Database database, Schema schema, Sequences sequences) {
         this.database = database;
+        this.schema = schema;
         this.sequences = sequences;
         this.store = schema.in(STORE + " returning id, claim");
         this.storeAll = schema.in(STORE);
@@ -142,6 +156,38 @@ public final class PostgresUnhandled implements UnhandledMessages {
         });
     }
 
+    /** See {@link FollowerRecords#storeFetched}. It locks the subjects in their order, so that two calls cannot deadlock. */
+    void storeFetched(List<FollowerRecords.Fetched> messages) throws SQLException {
+        var queue = messages.getFirst().follower().message().queue();
+        var subjects = messages.stream()
+                .map(each -> each.follower().message())
+                .filter(UnhandledMessage::blocks)
+                .map(each -> StoredText.orNull(each.subject()))
+                .distinct()
+                .sorted()
+                .toArray(String[]::new);
+        database.transact(connection -> {
+            forSubjects(connection, LOCK_ALL, queue, subjects);
+            sequences.beforeDrawing(connection);
+            try (var statement = connection.prepareStatement(storeAll)) {
+                for (var each : messages) {
+                    bind(statement, each.follower(), KeptState.of(each));
+                    statement.addBatch();
+                }
+                statement.executeBatch();
+            }
+            return forSubjects(connection, AFTER_FETCH, queue, subjects);
+        });
+    }
+
+    private boolean forSubjects(Connection connection, String sql, String queue, Object subjects) throws SQLException {
+        try (var statement = connection.prepareStatement(schema.in(sql))) {
+            statement.setString(1, queue);
+            statement.setObject(2, subjects);
+            return statement.execute();
+        }
+    }
+
     @Override
     public boolean freeIdFor(UnhandledMessage corrected) throws SQLException {
         return database.call(connection -> freeId(connection, corrected));
@@ -151,7 +197,9 @@ public final class PostgresUnhandled implements UnhandledMessages {
         try (var statement = connection.prepareStatement(freeId)) {
             statement.setBytes(
                     bindKey(statement, 0, corrected) + 1, corrected.incoming().body());
-            return statement.executeUpdate() > 0;
+            try (var letter = statement.executeQuery()) {
+ return letter.next();
+}
         }
     }
 

@@ -5,6 +5,7 @@ import dev.tidings.Trouble;
 import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.store.Announcements;
 import dev.tidings.internal.store.MessageHistory;
@@ -12,6 +13,7 @@ import dev.tidings.internal.store.OutboxView;
 import dev.tidings.internal.store.PersonalKeys;
 import dev.tidings.postgres.internal.eventstore.PostgresPersonalKeys;
 import dev.tidings.postgres.internal.eventstore.PostgresProjections;
+import dev.tidings.postgres.internal.inbox.PostgresCursors;
 import dev.tidings.postgres.internal.inbox.PostgresDeadLetters;
 import dev.tidings.postgres.internal.inbox.PostgresHistory;
 import dev.tidings.postgres.internal.inbox.PostgresPauses;
@@ -182,6 +184,10 @@ public final class StoreInspection {
     }
 
     /** Returns the paused subscriptions. */
+    public CursorRecords cursors() {
+        return new PostgresCursors(database, schema);
+    }
+
     public Pauses pauses() {
         return new PostgresPauses(database, schema);
     }

@@ -6,7 +6,6 @@ import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.StoredText;
 import dev.tidings.postgres.internal.saga.MissingSagaVersions;
-import dev.tidings.postgres.internal.service.PostgresTopology;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -20,25 +19,18 @@ import java.util.function.Function;
 /** The function {@code troubles}, and rows of {@code instance_trouble}. */
 public final class PostgresTroubles implements TroubleRecords {
 
-    /** Selects the queues for which the last audit has found missing messages, and the count. */
-    public static final String MISSING = """
-        select queue, sum(value::bigint)::bigint as messages from {schema}.archive_queue, jsonb_each(missing)
-         group by queue having sum(value::bigint) > 0""";
+    /** Selects the queues that lack messages which healing may not or cannot bring, and the count. */
+    public static final String MISSING = "select queue, missing as messages from {schema}.queue_cursor where missing > 0";
 
     /** Selects the queues that have got messages which their publishers have lost, as the last audit has counted them. */
     public static final String LOST = """
         select queue, sum(messages)::bigint as messages from {schema}.archive_loss
          where messages > 0 group by queue""";
 
-    /** Selects the types that reach no queue any more, with the numbers of their kept and their lost events. */
-    public static final String UNROUTED = """
-        select type, sum(kept)::bigint as kept, sum(lost)::bigint as lost from {schema}.outbox_route
-         where kept + lost > 0 group by type order by type""";
-
     private static final String FIND = "select code, name, rows, waited, why from {schema}.troubles(?)"
             + " union all select 'messages-missing', queue, messages, null, '' from (" + MISSING + ") m"
             + " union all select 'changes-lost', queue, messages, null, '' from (" + LOST + ") l"
-            + " union all select 'events-unrouted', type, kept + lost, null, '' from (" + UNROUTED + ") u";
+            ;
 
     /** Skips locked rows, because another instance deletes or renews them. */
     private static final String NOTE = """
@@ -73,7 +65,6 @@ public final class PostgresTroubles implements TroubleRecords {
     public List<Trouble> find() {
         var all = new ArrayList<>(ofFunction());
         all.addAll(MissingSagaVersions.in(database, schema));
-        all.addAll(new PostgresTopology(database, schema).losses());
         return all;
     }
 

@@ -3,149 +3,170 @@ package dev.tidings.postgres.internal.outbox;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Correlation;
-import dev.tidings.internal.broker.Routing;
+import dev.tidings.MessageProperties;
 import dev.tidings.internal.store.ArchiveRecords;
 import dev.tidings.internal.store.ArchiveSettings;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
+import dev.tidings.postgres.internal.jdbc.Statements;
+import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.OutgoingMessage;
 import java.net.URI;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The tables {@code archive…} as an instance uses them. A trigger copies the rows of the outbox. */
 public record PostgresArchive(Database database, Schema schema) implements ArchiveRecords {
 
-    private static final String REPORT = "select {schema}.archive_report(?, ?, ? * interval '1 ms', ?, ?::jsonb)";
+    private static final String REPORT =
+            "select {schema}.archive_report(?, ?, ? * interval '1 ms', ?, ?, ? * interval '1 ms')";
 
-    private static final String LOCATE = "select {schema}.archive_locate(?, ?, ?::jsonb)";
     private static final String UPKEEP = "select {schema}.archive_upkeep()";
+    private static final String NOTE = "select * from {schema}.archive_note(?, ?, ?, ?::timestamptz[])";
+    private static final String LIST = "select * from {schema}.archive_list(?, ?, ?::timestamptz, ?::timestamptz, ?)";
 
-    private static final String IN_REPAIR = """
-            select queue from {schema}.archive_queue a
-             where (select true from {schema}.unhandled u
-                     where u.queue = a.queue and u.state = 'RETRY' and u.reason = 'repaired' limit 1)""";
+    private static final String BODIES = """
+        select a.* from unnest(?::timestamptz[], ?::smallint[], ?::bigint[]) k (sent_at, lane, id)
+         cross join lateral (select * from {schema}.archive a
+                              where (a.sent_at, a.lane, a.id) = (k.sent_at, k.lane, k.id) and a.body is not null offset 0) a""";
 
-    /** Follows the rules of {@code archive_copy}. */
+    /** Follows the rules of {@code archive_copy}. The condition runs once, before the first row gets its position. */
     private static final String ADD = """
         insert into {schema}.archive
-        select ?, -1, ?, clock_timestamp(), ?, ?, ?, ?, ?, ?, ?, m.type, ?, ?, ?, ?, ?,
-               case when m.type <> all(s.without_bodies) then ?::bytea end, ?::json
-          from (select ?::text) m (type) left join {schema}.archive_state s on true
-            on conflict do nothing""";
+        select m.at, -1, m.id, clock_timestamp(), m.is_promised, m.subject, m.must_route, m.exchange, m.key, m.message_id,
+               m.source, m.type, m.time, m.media_type, m.correlation_id, m.parent, m.state,
+               case when m.is_promised and m.type <> all(array(select unnest(without_bodies) from {schema}.archive_state)) then m.body end,
+               m.headers::json
+          from unnest(?::timestamptz[], ?::bigint[], ?::boolean[], ?::text[], ?::boolean[], ?::text[], ?::text[], ?::text[], ?::text[],
+                      ?::text[], ?::timestamptz[], ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::bytea[])
+               m (at, id, is_promised, subject, must_route, exchange, key, message_id, source, type, time, media_type,
+                  correlation_id, parent, state, headers, body)
+         where (select {schema}.archive_enter()::text) is not null""";
 
     @Override
-    public boolean report(String instance, URI source, ArchiveSettings settings, List<ArchiveRecords.Queue> queues) {
-        var rows = JsonNodeFactory.instance.arrayNode();
-        for (var each : queues) {
-            var behind = each.progress().behind();
-            var row = rows.addObject()
-                    .put("queue", each.name())
-                    .put("evidence", each.evidence().name())
-                    .put("ordering", each.ordering().name())
-                    .put("takes_lists", each.takesLists())
-                    .put("is_bound", each.progress().isBound())
-                    .put("consumers", each.progress().consumers());
-            if (behind != null) row.put("behind_ms", behind.toMillis());
-        }
-        return database.ask(connection -> {
-            try (var statement = connection.prepareStatement(schema.in(REPORT))) {
-                statement.setString(1, instance);
-                statement.setString(2, source.toString());
-                statement.setLong(3, settings.retention().toMillis());
-                statement.setArray(4, SqlArrays.of(connection, "text", settings.withoutBodies(), type -> type));
-                statement.setString(5, rows.toString());
-                try (var row = statement.executeQuery()) {
-                    return row.next() && row.getBoolean(1);
-                }
-            }
-        });
+    public @Nullable View report(String instance, URI source, ArchiveSettings settings) {
+        var json = rows(
+                        REPORT,
+                        row -> Optional.ofNullable(row.getString(1)),
+                        instance,
+                        source.toString(),
+                        settings.retention().toMillis(),
+                        settings.mostBytes(),
+                        settings.withoutBodies().toArray(String[]::new),
+                        SETTLES.toMillis())
+                .getFirst();
+        return json.map(text -> JsonMapper.shared().readValue(text, View.class)).orElse(null);
     }
 
     @Override
-    public void locate(Routing.@Nullable Identity broker, Map<String, Boolean> binds) {
-        var rows = JsonNodeFactory.instance.arrayNode();
-        binds.forEach((queue, itself) -> rows.addObject().put("queue", queue).put("binds", itself));
-        database.ask(connection -> {
-            try (var statement = connection.prepareStatement(schema.in(LOCATE))) {
-                statement.setString(1, broker == null ? null : broker.name());
-                statement.setString(2, broker == null ? null : broker.address());
-                statement.setString(3, rows.toString());
-                return statement.execute();
-            }
-        });
+    public boolean upkeep() {
+        return rows(UPKEEP, row -> row.getBoolean(1)).getFirst();
     }
 
     @Override
-    public OptionalInt upkeep() {
-        return database.ask(connection -> {
-            try (var statement = connection.prepareStatement(schema.in(UPKEEP));
-                    var row = statement.executeQuery()) {
-                return row.next() && row.getObject(1) != null ? OptionalInt.of(row.getInt(1)) : OptionalInt.empty();
-            }
-        });
+    public Map<String, Instant> note(Source source, Map<String, Instant> reached) {
+        var before = new HashMap<String, Instant>();
+        for (var each : rows(
+                NOTE,
+                row -> Map.entry(row.getString("pattern"), timeIn(row, "reached")),
+                source.queue(),
+                source.exchange(),
+                texts(reached.keySet(), pattern -> pattern),
+                texts(reached.values(), SqlArrays::time))) before.put(each.getKey(), each.getValue());
+        return before;
     }
 
     @Override
-    public Set<String> queuesInRepair() {
-        return database.ask(connection -> {
-            try (var statement = connection.prepareStatement(schema.in(IN_REPAIR));
-                    var rows = statement.executeQuery()) {
-                var queues = new TreeSet<String>();
-                while (rows.next()) queues.add(rows.getString(1));
-                return queues;
-            }
-        });
+    public Page list(Source source, Instant after, Instant until) {
+        var found = new ArrayList<Row>();
+        var reached = rows(
+                LIST,
+                row -> {
+                    if (row.getString("message_id") != null) found.add(rowIn(row));
+                    return timeIn(row, "reached");
+                },
+                source.queue(),
+                source.exchange(),
+                SqlArrays.time(after),
+                SqlArrays.time(until),
+                PAGE);
+        return new Page(found, reached.getFirst());
+    }
+
+    private static Row rowIn(ResultSet row) throws SQLException {
+        var subject = row.getString("subject");
+        return new Row(
+                new Key(timeIn(row, "sent_at"), row.getInt("lane"), row.getLong("id")),
+                timeIn(row, "created_at"),
+                row.getString("routing_key"),
+                row.getBoolean("must_route"),
+                new Identity(
+                        row.getString("source"), row.getString("message_id"), row.getString("type"), timeIn(row, "time")),
+                row.getInt("bytes"),
+                subject == null ? null : new Line(subject, row.getBoolean("is_linked")));
     }
 
     @Override
-    public void add(List<ArchiveRecords.Direct> messages) {
-        database.ask(connection -> {
-            try (var statement = connection.prepareStatement(schema.in(ADD))) {
-                for (var each : messages) {
-                    bind(statement, each);
-                    statement.addBatch();
-                }
-                return statement.executeBatch();
-            }
+    public List<OutgoingMessage> bodiesOf(List<Row> wanted) {
+        return rows(
+                BODIES,
+                PostgresOutboxRecords::messageIn,
+                texts(wanted, each -> SqlArrays.time(each.key().position())),
+                texts(wanted, each -> each.key().lane()),
+                texts(wanted, each -> each.key().id()));
+    }
+
+    @Override
+    public void add(List<Direct> messages) {
+        var sent = messages.stream().map(each -> each.message().message()).toList();
+        var properties = sent.stream().map(OutgoingMessage::properties).toList();
+        Object[] columns = {
+            texts(messages, each -> SqlArrays.time(each.sentAt())),
+            texts(messages, Direct::number),
+            texts(messages, Direct::isPromised),
+            texts(messages, each -> each.message().subject()),
+            texts(messages, each -> each.message().mustRoute()),
+            texts(sent, OutgoingMessage::exchange),
+            texts(sent, OutgoingMessage::routingKey),
+            texts(properties, MessageProperties::messageId),
+            texts(properties, MessageProperties::appId),
+            texts(properties, MessageProperties::type),
+            texts(properties, each -> SqlArrays.time(requireNonNull(each.timestamp()))),
+            texts(properties, MessageProperties::contentType),
+            texts(properties, MessageProperties::correlationId),
+            texts(properties, each -> each.text(Correlation.TRACEPARENT)),
+            texts(properties, each -> each.text(Correlation.TRACESTATE)),
+            texts(properties, OutboxHeaders::json),
+            sent.stream().map(OutgoingMessage::body).toArray(byte[][]::new)
+        };
+        DatabaseOutage.ask(() -> {
+            Statements.run(database, schema.in(ADD), columns);
+            return messages;
         });
     }
 
-    private static void bind(PreparedStatement statement, ArchiveRecords.Direct direct) throws SQLException {
-        var message = direct.message().message();
-        var properties = message.properties();
-        int i = 0;
-        SqlTimes.setTime(statement, ++i, direct.sentAt());
-        statement.setLong(++i, direct.number());
-        statement.setBoolean(++i, direct.isPromised());
-        statement.setString(++i, direct.message().subject());
-        statement.setBoolean(++i, direct.message().mustRoute());
-        statement.setString(++i, message.exchange());
-        statement.setString(++i, message.routingKey());
-        statement.setString(++i, properties.messageId());
-        statement.setString(++i, properties.appId());
-        SqlTimes.setTime(statement, ++i, requireNonNull(properties.timestamp()));
-        statement.setString(++i, properties.contentType());
-        statement.setString(++i, properties.correlationId());
-        statement.setString(++i, properties.text(Correlation.TRACEPARENT));
-        statement.setString(++i, properties.text(Correlation.TRACESTATE));
-        statement.setBytes(++i, direct.isPromised() ? message.body() : null);
-        statement.setString(++i, OutboxHeaders.json(properties));
-        statement.setString(++i, properties.type());
+    private <T> List<T> rows(String sql, Statements.Reader<T> reader, Object... values) {
+        return DatabaseOutage.ask(() -> Statements.rows(database, schema.in(sql), reader, values));
     }
 
-    /** Reads a row of the archive that has its body. */
-    public static OutgoingMessage messageIn(ResultSet row) throws SQLException {
-        return PostgresOutboxRecords.messageIn(row);
+    private static <T> Object texts(Collection<T> items, Function<T, @Nullable Object> part) {
+        return items.stream().map(each -> Objects.toString(part.apply(each), null)).toArray(String[]::new);
+    }
+
+    private static Instant timeIn(ResultSet row, String column) throws SQLException {
+        return requireNonNull(SqlTimes.instant(row, column));
     }
 }

@@ -198,7 +198,7 @@ public final class PostgresOutboxRecords implements OutboxRecords {
         return new Answer<>(server, new Claim(xmin, xmax, complete, records));
     }
 
-    static OutgoingMessage messageIn(ResultSet row) throws SQLException {
+    public static OutgoingMessage messageIn(ResultSet row) throws SQLException {
         var properties = new MessageProperties(
                 row.getString("media_type"),
                 null,

@@ -8,6 +8,7 @@ import dev.tidings.Trouble;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.broker.DeclaredTypes;
 import dev.tidings.internal.broker.HostedService;
+import dev.tidings.internal.broker.PlainSideChannel;
 import dev.tidings.internal.broker.PrefetchWindow;
 import dev.tidings.internal.broker.Prefetches;
 import dev.tidings.internal.broker.Routing;
@@ -68,7 +69,7 @@ public final class BrokerClient implements Broker {
                 writer,
                 DeclaredTypes.IGNORED,
                 HostedService.Host.INDIFFERENT,
-                reader.topology().known());
+                new PlainSideChannel(this), reader.topology().created());
     }
 
     @Override
@@ -168,13 +169,8 @@ public final class BrokerClient implements Broker {
     private final class OneDatabase implements Routing {
 
         @Override
-        public @Nullable Identity identity() {
-            try {
-                return database.call(statements::identity);
-            } catch (SQLException e) {
-                log.debug("identity of the queues not read: {}", e.toString());
-                return null;
-            }
+        public String location() {
+            return database.ask(statements::identity);
         }
 
         @Override
@@ -186,12 +182,12 @@ public final class BrokerClient implements Broker {
 
     @Override
     public BrokerStatus status() {
-        return reader.topology().known().shown(state.status());
+        return state.status();
     }
 
     @Override
     public boolean takesMessages() {
-        return state.connected() != null && !reader.topology().known().isHolding();
+        return state.connected() != null ;
     }
 
     @Override

@@ -23,7 +23,6 @@ final class BrokerHeartbeat implements BackgroundTask.Pass {
     private static final String CONNECTION = "connection";
     private static final Duration BEAT = Duration.ofSeconds(1);
     private static final Duration POLL = Duration.ofMillis(250);
-    private static final Duration BINDINGS_EVERY = Duration.ofSeconds(10);
     private static final int LISTENS_MILLIS = 100;
 
     private final Database database;
@@ -35,8 +34,6 @@ final class BrokerHeartbeat implements BackgroundTask.Pass {
     private final KeptConnection kept;
     private final BackgroundTask task;
     private String server = "";
-    private long bindingsSeenAt = System.nanoTime();
-
     BrokerHeartbeat(BrokerTables tables, BrokerState state, BrokerReader reader, BrokerWriter writer) {
         this.database = tables.database();
         this.tables = tables;
@@ -64,10 +61,6 @@ final class BrokerHeartbeat implements BackgroundTask.Pass {
             if (session == null || !session.isOpen()) session = begin(connection, session);
             renew(connection, session);
             writer.giveUpOldOnes();
-            if (System.nanoTime() - bindingsSeenAt > BINDINGS_EVERY.toNanos()) {
-                bindingsSeenAt = System.nanoTime();
-                reader.topology().lookForBindings(connection, session);
-            }
             if (!kept.listens()) return POLL;
             listen(session);
             return Duration.ZERO;

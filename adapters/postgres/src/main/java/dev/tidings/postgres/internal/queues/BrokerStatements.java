@@ -2,13 +2,12 @@ package dev.tidings.postgres.internal.queues;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.Trouble;
-import dev.tidings.internal.broker.KnownTopology;
-import dev.tidings.internal.broker.Routing;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
+import dev.tidings.postgres.internal.jdbc.SqlTexts;
 import dev.tidings.postgres.internal.jdbc.StoredProperties;
 import dev.tidings.postgres.internal.queues.OwnConsumers.Part;
 import dev.tidings.spi.IncomingMessage;
@@ -24,6 +23,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,14 +33,8 @@ import org.slf4j.LoggerFactory;
 /** The calls of the functions in the queues' migrations, which state their rules. Each method is one statement. */
 record BrokerStatements(Schema schema) {
 
-    private static final String MISSING = """
-        select number from unnest(?::text[], ?::text[]) with ordinality p (kind, name, number)
-         where case kind when 'QUEUE' then not exists (select from {schema}.queue q where q.name = p.name)
-                         when 'BINDING' then exists (select from {schema}.queue q where q.name = split_part(p.name, ' ', 1)
-                                                        and not exists (select from {schema}.binding b where b.queue = q.id
-                                                                           and concat_ws(' ', q.name, b.exchange, b.pattern) = p.name))
-                         else not exists (select from {schema}.exchange e where e.name = p.name) end
-         order by number""";
+    private static final String MISSING =
+            "select p.name from unnest(?::text[]) p (name) where not exists (select from {schema}.queue q where q.name = p.name)";
 
     /** A standby or a physical copy has the same numbers. A restored dump gets others. */
     private static final String IDENTITY = """
@@ -90,23 +84,17 @@ record BrokerStatements(Schema schema) {
                 texts(bindings, BrokerStatements::expressionOf));
     }
 
-    Routing.Identity identity(Connection connection) throws SQLException {
-        try (var statement = connection.prepareStatement(schema.in(IDENTITY));
-                var row = statement.executeQuery()) {
-            row.next();
-            return new Routing.Identity(row.getString(1), "");
-        }
+    String identity(Connection connection) throws SQLException {
+        return SqlTexts.strings(connection, schema.in(IDENTITY)).getFirst();
     }
 
-    /** Returns those of the parts that do not exist, without the bindings of a missing queue. */
-    List<KnownTopology.Part> missing(Connection connection, List<KnownTopology.Part> parts) throws SQLException {
+    /** Returns those of the queues that do not exist. */
+    List<String> missing(Connection connection, Set<String> queues) throws SQLException {
         try (var statement = connection.prepareStatement(schema.in(MISSING))) {
-            statement.setObject(
-                    1, parts.stream().map(each -> each.kind().name()).toArray(String[]::new));
-            statement.setObject(2, parts.stream().map(KnownTopology.Part::name).toArray(String[]::new));
-            var missing = new ArrayList<KnownTopology.Part>();
+            statement.setObject(1, queues.toArray(String[]::new));
+            var missing = new ArrayList<String>();
             try (var rows = statement.executeQuery()) {
-                while (rows.next()) missing.add(parts.get(rows.getInt(1) - 1));
+                while (rows.next()) missing.add(rows.getString(1));
             }
             return missing;
         }

@@ -82,8 +82,6 @@ final class BrokerWriter implements BackgroundTask.Pass, LocalDelivery {
 
     CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
         if (state.connected() == null) return completedStage(new NotSent("not connected to the database"));
-        var outage = reader.topology().known().outage();
-        if (outage != null) return completedStage(new NotSent(outage));
         if (message.body().length > LARGEST_BODY)
             return completedStage(new Refused("the body has more than " + LARGEST_BODY + " bytes"));
         try {
@@ -150,7 +148,6 @@ final class BrokerWriter implements BackgroundTask.Pass, LocalDelivery {
             reader.topology().declareOn(connection, session);
             lock.lock();
             try {
-                if (reader.topology().known().outage() != null) giveUpWaiting("the broker has lost its bindings");
                 inFlight = nextBatch();
                 if (!inFlight.isEmpty()) write(connection, session, inFlight);
                 inFlight = List.of();

@@ -5,7 +5,6 @@ import dev.tidings.NotPublishedException;
 import dev.tidings.TidingsException;
 import dev.tidings.UnavailableException;
 import dev.tidings.deadletter.DeadLetterHeaders;
-import dev.tidings.internal.broker.KnownTopology;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
@@ -86,9 +85,8 @@ public record QueueMove(Database database, Schema schema, Broker target) {
         return new Topology(
                 names(
                         connection,
-                        "select name from {schema}.exchange where not starts_with(name, '" + KnownTopology.MARKER_PREFIX
-                                + "')"),
-                names(connection, "select name from {schema}.queue"),
+                        "select name from {schema}.exchange"),
+names(connection, "select name from {schema}.queue"),
                 names(connection, "select name from {schema}.queue where is_ordered"),
                 bindings);
     }

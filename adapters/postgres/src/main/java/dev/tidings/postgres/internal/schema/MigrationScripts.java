@@ -52,7 +52,8 @@ public final class MigrationScripts {
             "V33__one_stop.sql",
             "V34__links.sql",
             "V35__followers.sql",
-            "V36__starts.sql");
+            "V36__starts.sql",
+            "V37__healing.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

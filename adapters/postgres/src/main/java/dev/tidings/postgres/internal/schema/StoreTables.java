@@ -56,21 +56,14 @@ public final class StoreTables {
             PostgresBrokerNotes.TABLE,
             "archive",
             "archive_state",
-            "archive_instance",
-            "archive_queue",
-            "outbox_route",
-            "outbox_unrouted",
-            "service_topology",
-            "archive_place",
             "archive_loss",
-            "archive_outside",
             "operator_note",
             "outbox_subject",
             "outbox_link",
             "queue_start",
             "queue_turn",
             "queue_holder",
-            "queue_passed");
+            "queue_passed", "archive_type", "archive_step", "archive_reader", "archive_erasure", "queue_cursor", "queue_progress");
 
     private StoreTables() {}
 }

@@ -9,7 +9,6 @@ import dev.tidings.postgres.internal.monitoring.PostgresTrends;
 import dev.tidings.postgres.internal.service.PostgresBrokerNotes;
 import dev.tidings.postgres.internal.service.PostgresChanges;
 import dev.tidings.postgres.internal.service.PostgresServiceRecords;
-import dev.tidings.postgres.internal.service.PostgresTopology;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -130,7 +129,6 @@ public final class TablesCheck {
         needed.removeAll(PostgresTrends.TABLES);
         needed.removeAll(PostgresChanges.TABLES);
         needed.remove(PostgresBrokerNotes.TABLE);
-        needed.remove(PostgresTopology.TABLE);
         try (var statement = connection.prepareStatement(schema.in(NOT_ALLOWED))) {
             statement.setArray(1, SqlArrays.of(connection, "text", needed, table -> table));
             statement.setArray(2, SqlArrays.of(connection, "text", MigrationScripts.functions(), function -> function));

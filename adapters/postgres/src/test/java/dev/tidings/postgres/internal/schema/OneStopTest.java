@@ -8,7 +8,7 @@ import dev.tidings.StoreException;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.fixtures.World;
 import dev.tidings.postgres.internal.inspection.StoreInspection;
-import dev.tidings.postgres.internal.outbox.PostgresArchive;
+import dev.tidings.postgres.internal.outbox.PostgresOutboxRecords;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +109,7 @@ class OneStopTest {
     void headers_move_from_the_content_type_to_their_column() throws SQLException {
         var own = Map.of(
                 "outbox", "id, must_route) select %s, n, false",
-                "outbox_unrouted", "route_key) select %s, 'k'",
+                
                 "scheduled", "must_route, due_at) select %s, false, now()",
                 "archive", "id, must_route, created_at, is_promised) select %s, n, false, now(), true");
         var packed = "text/plain; charset=utf-8; tidings-headers={\"a\":\"\\u0000 é\",\"b\":\"; tidings-headers= \"}";
@@ -127,11 +127,11 @@ class OneStopTest {
                     var rows = statement.executeQuery(
                             "select * from " + world.schema() + "." + table + " order by message_id")) {
                 rows.next();
-                var moved = PostgresArchive.messageIn(rows).properties();
+                var moved = PostgresOutboxRecords.messageIn(rows).properties();
                 assertThat(moved.contentType()).isEqualTo("text/plain; charset=utf-8");
                 assertThat(moved.headers()).isEqualTo(Map.of("a", "\0 é", "b", "; tidings-headers= "));
                 rows.next();
-                var plain = PostgresArchive.messageIn(rows).properties();
+                var plain = PostgresOutboxRecords.messageIn(rows).properties();
                 assertThat(plain.contentType()).isEqualTo("application/json");
                 assertThat(plain.headers()).isEmpty();
             }

@@ -1,8 +1,10 @@
 package dev.tidings.internal.consumer.intake;
 
+import dev.tidings.internal.run.RunMark;
 import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.store.Failure;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -71,6 +73,29 @@ public sealed interface Admission {
                     + ", because several instances got them without links. Replay it to handle it after that event,"
                     + " or discard it";
             return new Failure(attempts, "order-unknown", detail, null, null, null);
+        }
+    }
+
+    /**
+     * No handler runs: the publisher's handler has run twice with different results, and the queue has the other one.
+     *
+     * @param otherId that of the message which has taken effect
+     * @param mayAgree whether a copy of that message may still come, and show that both runs agree
+     */
+    record OtherRun(String otherId, boolean mayAgree) implements Admission {
+
+        private static final int ATTEMPTS = 4;
+        private static final Duration BETWEEN = Duration.ofSeconds(5);
+
+        public Failure asFailure(int attempts) {
+            var detail = "its publisher has handled the same cause twice, as after a restore. "
+                    + (mayAgree
+                            ? "This queue has handled " + LogText.of(otherId) + " from the other run. Replay this"
+                                    + " message to handle it too, or discard it"
+                            : "This queue has handled " + LogText.of(otherId) + " with other data. Correct the data by"
+                                    + " hand if this message is right, and discard it");
+            return new Failure(
+                    attempts, RunMark.DIFFERS, detail, null, null, mayAgree && attempts < ATTEMPTS ? BETWEEN : null);
         }
     }
 

@@ -17,11 +17,6 @@ import java.util.function.Supplier;
  */
 public interface Deduplication {
 
-    /** Returns false while deliveries could not be admitted correctly. That delays a consumption, and ends none. */
-    default boolean isReady() {
-        return true;
-    }
-
     /** Decides whether the handler runs. This is a cheap first check, and {@link #note} is exact. */
     Admission admit(InboundMessage inbound, Message<?> message) throws Exception;
 

@@ -88,7 +88,7 @@ public final class Followers {
         }
     }
 
-    private FollowerRecords.Follower followerOf(InboundMessage event, DeduplicationResult result) {
+    FollowerRecords.Follower followerOf(InboundMessage event, DeduplicationResult result) {
         var predecessor = result == DeduplicationResult.EARLY
                 ? requireNonNull(order.predecessors()).of(event, requireNonNull(order.linkOf(event)))
                 : null;

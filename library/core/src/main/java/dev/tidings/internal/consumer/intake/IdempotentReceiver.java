@@ -50,6 +50,7 @@ public final class IdempotentReceiver implements Deduplication {
     private final FirstCopies firstCopies;
     private final InboxQuestions questions;
     private final LookAhead ahead;
+    private final OtherRuns runs;
     private final Map<MessageIdentity, CountDownLatch> underWay = new ConcurrentHashMap<>();
 
     /** @param waiting returns the first waiting deliveries, if they all take turns in any order; otherwise none */
@@ -65,6 +66,7 @@ public final class IdempotentReceiver implements Deduplication {
         this.unitOfWork = unitOfWork;
         this.firstCopies = new FirstCopies(memory.environment());
         this.questions = new InboxQuestions(queue, memory, copies.order());
+        this.runs = new OtherRuns(queue, memory);
         this.ahead = new LookAhead(queue, memory, questions, waiting);
     }
 
@@ -90,6 +92,8 @@ public final class IdempotentReceiver implements Deduplication {
         var claim = inbound.claim();
         var ofSplit = admitAfterSplit(inbound, message);
         if (ofSplit != null) return ofSplit;
+        var otherRun = runs.contradicted(inbound, message);
+        if (otherRun != null) return claim != null || otherRun.mayAgree() ? otherRun : copies.parkCopy(inbound, otherRun);
         if (claim != null) return admitStored(inbound, claim, message);
         var sought = questions.about(inbound, message);
         boolean isOvertaken = questions.isOvertaken(inbound, message);
@@ -188,7 +192,7 @@ public final class IdempotentReceiver implements Deduplication {
             if (results.get(i) == DeduplicationResult.UNSEEN
                     && !questions.isOvertaken(inbound, message)
                     && isUntouchedBySplit(message)
-                    && known.add(MessageIdentity.of(memory.keyOf(queue, message)))) unseen.add(items.get(i));
+ && runs.contradicted(inbound, message) == null && known.add(MessageIdentity.of(memory.keyOf(queue, message)))) unseen.add(items.get(i));
         }
         return unseen;
     }
@@ -219,8 +223,7 @@ public final class IdempotentReceiver implements Deduplication {
 
     @Override
     public void deriveIds(Transaction tx, Message<?> cause) {
-        if (unitOfWork.hasStableIds())
-            OwnedTransaction.deriveIds(tx, StableIds.Origin.ofMessage(firstNameOf(queue, cause), cause));
+        OwnedTransaction.deriveIds(tx, StableIds.Origin.ofMessage(firstNameOf(queue, cause), cause));
     }
 
     @Override
@@ -253,7 +256,7 @@ public final class IdempotentReceiver implements Deduplication {
 
     private Admission skipDuplicate(InboundMessage inbound, Message<?> message) throws Exception {
         // The publisher's archive may have only this later copy, so the inbox must remember as long.
-        if (!message.time().equals(TimeOrderedIds.timeOf(message.id())) && unitOfWork.hasStableIds())
+        if (!message.time().equals(TimeOrderedIds.timeOf(message.id())))
             unitOfWork.bookkeeping().call(null, tx -> memory.note(tx.connection(), queue, List.of(message)));
         if (copies.settle(inbound)) log.info("duplicate skipped, {}; the message has taken effect", message);
         else logTakenOver(message);

@@ -56,8 +56,8 @@ final class InboxQuestions {
     }
 
     private boolean isJustHandled(EventLink link, URI source, Predecessors.Predecessor predecessor) {
-        return handled.has(
-                link.subject(), source.toString(), predecessor.entry().id());
+        return !requireNonNull(order.predecessors()).mayHaveLostCommits() && handled.has(
+                link.subject(), source.toString(), predecessor.entry().id(), requireNonNull(order.predecessors()).version());
     }
 
     /** Returns whether this instance knows that no earlier message holds up the sought one. */
@@ -72,20 +72,28 @@ final class InboxQuestions {
     boolean isOvertaken(InboundMessage inbound, Message<?> message) throws InterruptedException {
         var link = order.linkOf(inbound);
         if (link == null || order.placeOf(inbound) == null) return false;
-        return fromStore(() -> requireNonNull(order.predecessors()).isOvertaken(inbound, link, message.source()));
+        return fromStore(() -> requireNonNull(order.predecessors()).isOvertaken(link, message.source()));
     }
 
     void committed(Message<?> message) {
-        if (order.predecessors() != null) handled.add(message);
+        var predecessors = order.predecessors();
+        if (predecessors != null) handled.add(message, predecessors.version());
     }
 
     /** Returns the predecessor of an overdue event, if the queue is owed it and the inbox still lacks it. */
     EventLink.@Nullable Entry missingBefore(InboundMessage inbound, Message<?> message) throws InterruptedException {
         var link = order.linkOf(inbound);
-        var predecessor =
-                link == null ? null : requireNonNull(order.predecessors()).of(inbound, link);
-        if (predecessor == null || !predecessor.isOwed()) return null;
-        var sought = Inbox.Sought.of(predecessor.keyIn(memory.inbox(), queue, message.source()));
-        return fromStore(() -> memory.looks().look(sought)) == DeduplicationResult.UNSEEN ? predecessor.entry() : null;
+        if (link == null) return null;
+        var predecessors = requireNonNull(order.predecessors());
+        var predecessor = predecessors.of(inbound, link);
+        return fromStore(() -> {
+            if (predecessor != null) {
+                var sought = Inbox.Sought.of(predecessor.keyIn(memory.inbox(), queue, message.source()));
+                if (memory.looks().look(sought) != DeduplicationResult.UNSEEN) return null;
+                if (predecessor.isOwed()) return predecessor.entry();
+            }
+            predecessors.noteGivenUp(link, message.source());
+            return null;
+        });
     }
 }

@@ -11,13 +11,14 @@ final class JustHandled {
     /** By the hash of a subject. A collision of slots costs a lookup. */
     private final AtomicLongArray events = new AtomicLongArray(SLOTS);
 
-    void add(Message<?> event) {
+    /** @param version an event is forgotten when this changes */
+    void add(Message<?> event, long version) {
         var subject = event.subject();
-        if (subject != null) events.set(slotOf(subject), hashOf(event.source().toString(), event.id()));
+        if (subject != null) events.set(slotOf(subject), hashOf(event.source().toString(), event.id()) + version);
     }
 
-    boolean has(String subject, String source, String id) {
-        return events.get(slotOf(subject)) == hashOf(source, id);
+    boolean has(String subject, String source, String id, long version) {
+        return events.get(slotOf(subject)) == hashOf(source, id) + version;
     }
 
     private static int slotOf(String subject) {

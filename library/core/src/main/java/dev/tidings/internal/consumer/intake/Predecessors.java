@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.broker.Routing;
+import dev.tidings.internal.cursor.KnownCursors;
 import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.store.EventLink;
@@ -18,6 +19,7 @@ import dev.tidings.spi.Environment;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the event for which a linked event of one queue must wait (ADR 56). Thread-safe. */
@@ -49,6 +52,7 @@ public final class Predecessors {
     private final OrderRecords records;
     private final Routing routing;
     private final LinkedInbox inbox;
+    private final KnownCursors cursors;
     private final OtherBindings others;
     private final StoreNews news;
     private final Environment environment;
@@ -83,10 +87,10 @@ public final class Predecessors {
      * @param starts those that count, with what this instance has seen and inherited
      * @param byRoute caches the earliest start that matches an exchange and a routing key
      */
-    private record Known(List<Start> starts, Starts stored, Map<Binding, Optional<Start>> byRoute) {
+    private record Known(List<Start> starts, Starts stored, Map<Binding, Optional<Start>> byRoute, long version) {
 
         Known(List<Start> starts, Starts stored) {
-            this(starts, stored, new ConcurrentHashMap<>());
+            this(starts, stored, new ConcurrentHashMap<>(), Arrays.stream(stored.oldest()).sum());
         }
     }
 
@@ -94,12 +98,13 @@ public final class Predecessors {
             QueueSubscription subscription,
             OrderRecords records,
             Routing routing,
-            LinkedInbox inbox,
-            Environment environment) {
-        this.inbox = inbox;
+            InboxMemory memory,
+            KnownCursors cursors) {
+        this.inbox = memory.inbox();
+        this.cursors = cursors;
+        this.environment = memory.environment();
         this.others = new OtherBindings(environment);
         this.news = new StoreNews(environment);
-        this.environment = environment;
         this.queue = subscription.queue();
         this.records = records;
         this.routing = routing;
@@ -133,7 +138,7 @@ public final class Predecessors {
             for (var each : before.starts()) if (types.containsKey(each.binding())) starts.put(each.binding(), each);
         for (var each : stored.all())
             if (types.containsKey(each.binding()) || foreign.contains(each.binding()))
-                starts.merge(each.binding(), each, (old, read) -> old.oldest() < read.oldest() ? old : read);
+                starts.merge(each.binding(), each, (old, read) -> old.oldest() < read.oldest() && old.since() >= read.since() ? old : read);
         var linked = inbox.familiesOf(queue);
         inherit(linked, starts);
         known = new Known(List.copyOf(starts.values()), stored);
@@ -150,6 +155,11 @@ public final class Predecessors {
     /** Reports that the store has told whether the starts have changed. */
     public void heardFromStore() {
         news.heard();
+    }
+
+    /** Returns whether the store was away lately. A failover may then have lost what this instance has just handled. */
+    boolean mayHaveLostCommits() {
+        return news.mayBeMissed();
     }
 
     /** Returns whether the queue also waits for events that only another version handles. */
@@ -239,8 +249,7 @@ public final class Predecessors {
                 continue;
             }
             // An event that is itself older than the binding shows a backlog, which may hold its predecessor too.
-            if (entry.stamp() < start.oldest() && (own.stamp() >= start.since() || inbound.isAfterAllEarlier()))
-                continue;
+            if (entry.stamp() < start.oldest() && (own.stamp() >= start.since() || inbound.isAfterAllEarlier()) && !mayBeFetched(entry, inbound)) continue;
             var type = types.get(start.binding());
             return new Predecessor(
                     entry,
@@ -251,15 +260,34 @@ public final class Predecessors {
         return null;
     }
 
+    private boolean mayBeFetched(EventLink.Entry event, InboundMessage follower) {
+        var publisher = String.valueOf(follower.incoming().properties().appId());
+        return cursors.awaitsHistory(queue, event.exchange(), event.routingKey(), publisher);
+    }
+
+    /** Returns a number that changes with the starts, as when a person lets the queue handle its events again. */
+    long version() {
+        var now = known;
+        return now == null ? 0 : now.version();
+    }
+
     /**
      * Tells the store if the event goes on without a predecessor from before the start. Another instance may have got that
      * one after all. Then either the start has moved back and the event waits, or that instance finds the note.
      */
     void notePassing(InboundMessage inbound, EventLink link, URI source) throws SQLException {
-        if (inbound.isAfterAllEarlier()) return;
+        note(link, source, () -> passes(inbound, link));
+    }
+
+    /** Tells the store that an event has stopped waiting for a predecessor which healing may still bring. */
+    void noteGivenUp(EventLink link, URI source) throws SQLException {
+        note(link, source, () -> true);
+    }
+
+    private void note(EventLink link, URI source, BooleanSupplier passes) throws SQLException {
         for (int notes = 0; notes < MOST_NOTES; notes++) {
             var now = known;
-            if (now == null || !passes(inbound, link) || records.pass(eventOf(link, source), now.stored())) return;
+            if (now == null || !passes.getAsBoolean() || records.pass(eventOf(link, source), now.stored())) return;
             refresh();
         }
         throw new UnavailableException("other instances keep moving the start of " + queue);
@@ -277,10 +305,10 @@ public final class Predecessors {
     }
 
     /** Returns whether this event is from before the start, and a newer one of its subject has gone on without it. */
-    boolean isOvertaken(InboundMessage inbound, EventLink link, URI source) throws SQLException {
+    boolean isOvertaken(EventLink link, URI source) throws SQLException {
         if (!isOlderThanBinding(link.own())) return false;
         received(link.own());
-        return !inbound.isAfterAllEarlier() && records.isOvertaken(eventOf(link, source));
+        return records.isOvertaken(eventOf(link, source));
     }
 
     private OrderRecords.Event eventOf(EventLink link, URI source) {

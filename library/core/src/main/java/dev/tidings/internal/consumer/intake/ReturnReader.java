@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,6 +82,7 @@ public final class ReturnReader {
     private @Nullable Long recalled = 0L; // for the reading thread only; null when there are no more
     private final AtomicReference<@Nullable Duration> outageOver = new AtomicReference<>();
     private volatile @Nullable Receiver receiver;
+    private volatile BooleanSupplier isHeld = () -> false;
 
     public ReturnReader(
             Subscription subscription, Returns returns, MessageReader messages, Gates gates, Environment environment) {
@@ -119,6 +121,11 @@ public final class ReturnReader {
 
         /** Returns the submitted messages that no handler has begun, and forgets them. */
         List<InboundMessage> takeWaiting();
+    }
+
+    /** Lets it claim nothing while the condition holds. */
+    public void holdWhile(BooleanSupplier condition) {
+        isHeld = condition;
     }
 
     void start(Receiver receiver) {
@@ -273,7 +280,7 @@ public final class ReturnReader {
 
     /** Claims due messages and returns the sleep until the next look. */
     private Duration claim(Receiver receiver) throws SQLException {
-        if (gates.areShut()) {
+        if (gates.areShut() || isHeld.getAsBoolean()) {
             lacksProbe = false;
             // A waiting suspect would keep the suspects of all queues from running.
             receiver.takeWaiting().forEach(InboundMessage::giveBack);

@@ -10,6 +10,7 @@ import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.intake.Deduplication.HandledMeanwhileException;
 import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.Unhandled;
+import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.InvalidMessageException;
@@ -56,6 +57,19 @@ public record UnhandledCopies(
             if (claim != null) return new Admission.Stored(() -> returns.adopt(claim));
         }
         log.info("duplicate skipped, {}; the store has the message, or it has taken effect", message);
+        return Admission.SKIP;
+    }
+
+    /** Stores a delivery as a dead letter without an id, because the inbox has another copy under that id. */
+    Admission parkCopy(InboundMessage inbound, Admission.OtherRun why) throws InterruptedException {
+        var copy = inbound.unhandled(false);
+        var letter = new UnhandledMessage(copy.incoming(), null, copy.type(), copy.subject(), copy.correlationId(), false);
+        var failure = why.asFailure(1);
+        fromStore(() -> {
+            unhandled.messages().store(letter, failure);
+            return letter;
+        });
+        log.warn("parked {} after {} attempts: {}: {}", inbound, 1, failure.reason(), failure.detail());
         return Admission.SKIP;
     }
 

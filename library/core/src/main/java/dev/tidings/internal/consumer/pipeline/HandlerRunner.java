@@ -18,9 +18,7 @@ import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.recurring.TickTurns;
 import dev.tidings.internal.recurring.TickTurns.Turn;
-import dev.tidings.internal.run.FirstRun;
-import dev.tidings.internal.run.SecondRun;
-import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.UnitOfWork;
@@ -28,7 +26,6 @@ import dev.tidings.spi.UnknownTypeException;
 import dev.tidings.spi.monitoring.EndedAttempt.Result;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
-import dev.tidings.spi.store.Failure;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -59,6 +56,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
             case Admission.PredecessorMissing missing -> new AttemptOutcome.Failed(missing.asFailure(attempt.number()));
             case Admission.OrderUnknown unknown -> new AttemptOutcome.Failed(unknown.asFailure(attempt.number()));
             case Admission.Overtaken late -> new AttemptOutcome.Failed(late.asFailure(attempt.number()));
+            case Admission.OtherRun other -> new AttemptOutcome.Failed(other.asFailure(attempt.number()));
             case Admission.TooOld old -> new AttemptOutcome.Failed(old.asFailure(attempt.number()));
         };
     }
@@ -150,11 +148,11 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
         var handler = (MessageHandler<T>) bound.handler().by(attempt.permit(), incoming);
         var isSettled = new AtomicBoolean();
         var swallowed = new AtomicReference<@Nullable Throwable>();
-        var secondRun = secondRunOf(attempt, message);
+        boolean isFetched = incoming.properties().text(FollowerRecords.FETCHED) != null;
         try {
             if (intent != null) call(intent, bound, attempt, content, call);
             MessageHandler<T> once = (current, tx) -> {
-                if (secondRun != null) OwnedTransaction.idsOf(tx).compareBy(secondRun);
+                if (isFetched) OwnedTransaction.idsOf(tx).mayRunAgain();
                 parts.deduplication().deriveIds(tx, message);
                 handler.on(current, tx);
                 var owner = requireNonNull(OwnedTransaction.behind(tx));
@@ -167,23 +165,10 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
         } catch (HandledMeanwhileException | LastWrites.DuplicateException e) {
             parts.deduplication().skipIfHandled(attempt.message(), message);
             return DUPLICATE;
-        } catch (Exception e) {
-            var difference = secondRun == null ? null : secondRun.difference();
-            if (difference == null) throw e;
-            return new AttemptOutcome.Failed(
-                    new Failure(attempt.number(), FirstRun.DIFFERS, LogText.of(difference), null, null, null));
-        }
+        } 
         parts.deduplication().committed(message);
         if (!isSettled.get()) copies.settle(attempt.message());
         return new AttemptOutcome.Done(Result.HANDLED, swallowed.get());
-    }
-
-    /** Returns null unless a repair has stored the message with what is known of its first run. */
-    private static @Nullable SecondRun secondRunOf(Attempt attempt, Message<?> message) {
-        var first = attempt.message().claim() == null
-                ? null
-                : FirstRun.in(attempt.message().incoming().properties());
-        return first == null ? null : new SecondRun(first, message);
     }
 
     /** Fetches the keys before the transaction, so that a handler without SQL holds no connection while it runs. */
@@ -204,7 +189,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
             var seen = inContext(message, bound, attempt, call);
             return call.intercepted(() -> seen, preparation -> transact(handler, seen, preparation, call.unitOfWork()));
         };
-        new UsedKeys().during(() -> CauseMarks.around(List.of(requireNonNull(content.message())), work));
+        new UsedKeys().during(() -> CauseMarks.around(attempt.message().incoming().queue(), List.of(requireNonNull(content.message())), work));
     }
 
     private static <T> Message<T> inContext(Message<T> message, Handling.Bound bound, Attempt attempt, HandlerCall call)

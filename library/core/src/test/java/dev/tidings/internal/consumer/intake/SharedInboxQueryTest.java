@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -126,6 +127,16 @@ class SharedInboxQueryTest {
         @Override
         public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<Marked> markedWith(String consumer, Collection<String> origins) {
+            return List.of();
+        }
+
+        @Override
+        public boolean hasNamedRuns(String consumer) {
+            return false;
         }
 
         @Override

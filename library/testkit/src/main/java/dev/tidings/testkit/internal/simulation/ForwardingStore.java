@@ -5,7 +5,7 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.broker.BrokerNotes;
-import dev.tidings.internal.broker.TopologyRecords;
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.internal.store.Announcements;
 import dev.tidings.internal.store.Answers;
 import dev.tidings.internal.store.ArchiveRecords;
@@ -22,7 +22,6 @@ import dev.tidings.internal.store.PersonalKeys;
 import dev.tidings.internal.store.ProjectionLog;
 import dev.tidings.internal.store.Recurrences;
 import dev.tidings.internal.store.Retention;
-import dev.tidings.internal.store.RouteRecords;
 import dev.tidings.internal.store.SagaStore;
 import dev.tidings.internal.store.SagaWaits;
 import dev.tidings.internal.store.ServiceRecords;
@@ -35,7 +34,6 @@ import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.spi.store.Store;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A store that passes every call on to another one. A test overrides the methods that it changes. As thread-safe as the
@@ -195,13 +193,8 @@ public abstract class ForwardingStore implements StoreParts {
     }
 
     @Override
-    public @Nullable TopologyRecords topology() {
-        return store.topology();
-    }
-
-    @Override
-    public @Nullable RouteRecords routes() {
-        return store.routes();
+    public CursorRecords cursors() {
+        return store.cursors();
     }
 
     @Override

@@ -69,7 +69,7 @@ public final class Service {
                 world.mishaps(),
                 world.network(),
                 world.wiring(),
-                world.commits()::sent);
+                world.commits());
         var connected = database.apply(started);
         var builder = Tidings.builder()
                 .source("urn:simulation:" + name.charAt(0))

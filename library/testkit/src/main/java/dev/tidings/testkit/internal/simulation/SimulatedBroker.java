@@ -1,6 +1,7 @@
 package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.BrokerAdmin;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
@@ -22,7 +23,7 @@ public final class SimulatedBroker extends ForwardingBroker {
     private final Mishaps mishaps;
     private final Network network;
     private final Wiring wiring;
-    private final Consumer<OutgoingMessage> attempts;
+    private final SimulatedStore.Commits traffic;
 
     SimulatedBroker(
             Broker broker,
@@ -30,13 +31,13 @@ public final class SimulatedBroker extends ForwardingBroker {
             Mishaps mishaps,
             Network network,
             Wiring wiring,
-            Consumer<OutgoingMessage> attempts) {
+            SimulatedStore.Commits traffic) {
         super(broker);
         this.process = process;
         this.mishaps = mishaps;
         this.network = network;
         this.wiring = wiring;
-        this.attempts = attempts;
+        this.traffic = traffic;
         process.atDeath(broker::close);
     }
 
@@ -67,7 +68,7 @@ public final class SimulatedBroker extends ForwardingBroker {
     @Override
     public CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
         step("publish", true);
-        attempts.accept(message);
+        traffic.sent(message);
         var outcome = send(message, key, mustRoute);
         step("publish", false);
         return outcome;
@@ -83,6 +84,7 @@ public final class SimulatedBroker extends ForwardingBroker {
 
     /** Publishes the message. The in-memory broker answers at once. */
     private PublishOutcome sent(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
+        if (traffic.loses(message)) return new PublishOutcome.Confirmed();
         return super.publish(message, key, mustRoute).toCompletableFuture().join();
     }
 
@@ -95,6 +97,13 @@ public final class SimulatedBroker extends ForwardingBroker {
             if (process.isAlive()) answer.complete(outcome);
         });
         return answer;
+    }
+
+    @Override
+    public BrokerAdmin admin() {
+        var admin = super.admin();
+        return new BrokerAdmin(admin.queues(), admin.routing(), admin.tags(), admin.readers(), admin.prefetches(), admin.turns(),
+                admin.local(), admin.types(), admin.host(), traffic.sideChannel(admin.sideChannel()), admin.created());
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.Pauses;
+import dev.tidings.internal.broker.SideChannel;
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.internal.store.Answers;
 import dev.tidings.internal.store.ArchiveRecords;
 import dev.tidings.internal.store.ChangeRecords;
@@ -42,6 +44,7 @@ import java.sql.Savepoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -82,6 +85,18 @@ public final class SimulatedStore extends ForwardingStore {
 
         /** Hears each attempt to give a message to the broker. */
         default void sent(OutgoingMessage message) {}
+
+        /** Returns whether the broker confirms this message, and then loses it. */
+        default boolean loses(OutgoingMessage message) {
+            return false;
+        }
+
+        /** Returns the side channel of an instance. */
+        default SideChannel sideChannel(SideChannel sound) {
+            return sound;
+        }
+
+        
     }
 
     SimulatedStore(
@@ -163,6 +178,16 @@ public final class SimulatedStore extends ForwardingStore {
             }
 
             @Override
+            public List<Marked> markedWith(String consumer, Collection<String> origins) throws SQLException {
+                return inbox.markedWith(consumer, origins);
+            }
+
+            @Override
+            public boolean hasNamedRuns(String consumer) throws SQLException {
+                return inbox.hasNamedRuns(consumer);
+            }
+
+            @Override
             public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException {
                 return inbox.knownFromAnotherTime(keys, tolerance);
             }
@@ -218,6 +243,11 @@ public final class SimulatedStore extends ForwardingStore {
     @Override
     public ChangeRecords changes() {
         return port(ChangeRecords.class, super.changes());
+    }
+
+    @Override
+    public CursorRecords cursors() {
+        return port(CursorRecords.class, wiring.cursors(super.cursors()));
     }
 
     @Override

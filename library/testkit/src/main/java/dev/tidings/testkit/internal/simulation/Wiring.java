@@ -2,6 +2,7 @@ package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Pauses;
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.internal.store.Answers;
 import dev.tidings.internal.store.EventLog;
 import dev.tidings.internal.store.FollowerRecords;
@@ -64,6 +65,10 @@ public interface Wiring {
     }
 
     default FollowerRecords followers(FollowerRecords sound) {
+        return sound;
+    }
+
+    default CursorRecords cursors(CursorRecords sound) {
         return sound;
     }
 

@@ -111,11 +111,11 @@ public final class TidingsHealth {
                     TOPIC_COMPACTED,
                     RETENTION_NEAR,
                     TRANSACTION_OPEN,
-                    TOPOLOGY_LOST,
+                    HEALING_REFUSED,
                     RECORDS_LOST -> byName(found, same -> same.getFirst().reason());
             case QUEUE_LATE, OVER_AGE_BUDGET, TICK_OVERDUE, PROJECTION_STOPPED ->
                 byName(found, same -> seconds(requireNonNullElse(same.getFirst().age(), Duration.ZERO)));
-            case DEAD_LETTERS, EVENTS_UNROUTED -> byName(found, same -> number(sum(same)));
+            case DEAD_LETTERS -> byName(found, same -> number(sum(same)));
             default ->
                 byName(found, same -> same.stream().map(TidingsHealth::text).collect(joining("; ")));
         };

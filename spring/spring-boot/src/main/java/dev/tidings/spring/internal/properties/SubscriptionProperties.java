@@ -52,6 +52,9 @@ public final class SubscriptionProperties {
     /** Whether services with other stores read this queue on purpose. Default: false. */
     private boolean shared = false;
 
+    /** Whether the queue fetches the messages that the broker has dropped. Default: true. */
+    private boolean heal = true;
+
     /**
      * Place of the type in bare JSON: header:NAME, field:NAME, routing-key, message-type or constant:TYPE. Default:
      * only CloudEvents are read.
@@ -167,6 +170,15 @@ public final class SubscriptionProperties {
 
     public void setShared(boolean shared) {
         this.shared = shared;
+    }
+
+    /** Whether the queue fetches the messages that the broker has dropped. Default: true. */
+    public boolean isHeal() {
+        return heal;
+    }
+
+    public void setHeal(boolean heal) {
+        this.heal = heal;
     }
 
     /**

@@ -199,6 +199,15 @@ public record SubscriptionSettings(Map<String, String> values, boolean isSlice) 
                         key, "is false, but the Subscription bean says shared()", "Remove one of the two.");
             }
         },
+        HEAL("heal") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                if (!bool(key, value)) return subscription.withoutHealing();
+                if (QueueSubscription.from(subscription).identity().heals()) return subscription;
+                throw new InvalidPropertyException(
+                        key, "is true, but the Subscription bean says withoutHealing()", "Remove one of the two.");
+            }
+        },
         FORMERLY("formerly") {
             @Override
             Subscription apply(Subscription subscription, String key, String value) {

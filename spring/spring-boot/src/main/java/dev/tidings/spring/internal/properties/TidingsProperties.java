@@ -200,9 +200,10 @@ public record TidingsProperties(
      *     queue. At least 1d.
      * @param retention Time for which ended sagas, answers to their commands and append ids are kept. At least 1d, and
      *     longer than any saga takes. Default: no limit.
-     * @param archive Time for which sent messages are kept, for 'tidings audit' and 'tidings repair'. 1d to 365d.
-     *     It also turns stable ids on. Default: no archive.
+     * @param archive Time for which sent messages are kept, so that subscribers can fetch lost ones. 1d to 365d, without a
+     *     limit of the size. Default: 7d, and at most 2 GiB.
      * @param archiveWithoutBodies Types whose bodies the archive does not keep, such as user.created.
+     * @param heal Whether the service asks for lost messages, and answers such asks.
      * @param migrate Whether startup creates and migrates the tables, unless Liquibase is the only migration tool on
      *     the class path.
      * @param maxWaiting Maximum number of messages that wait in the outbox. Beyond it, publishing throws an
@@ -220,6 +221,7 @@ public record TidingsProperties(
             @Nullable Duration retention,
             @Nullable Duration archive,
             @DefaultValue List<String> archiveWithoutBodies,
+            @DefaultValue("true") boolean heal,
             @DefaultValue("true") boolean migrate,
             @DefaultValue("0") long maxWaiting,
             @DefaultValue("false") boolean history,
