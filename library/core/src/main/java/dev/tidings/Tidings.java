@@ -653,7 +653,9 @@ public final class Tidings implements AutoCloseable {
             var settings = new Blueprint.Settings(
                     relay,
                     inboxRetention,
-                    retention, archive, heals,
+                    retention,
+                    archive,
+                    heals,
                     limits,
                     masterKeys,
                     startTimeout,

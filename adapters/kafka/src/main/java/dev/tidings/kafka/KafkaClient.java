@@ -85,7 +85,10 @@ final class KafkaClient implements Broker, HostedService.Host, KafkaOperations.S
                 new Prefetches(),
                 new Turns(),
                 LocalDelivery.NEVER,
-                cluster.keyTypes(), this, new KafkaSideChannel(cluster), supervisor.created());
+                cluster.keyTypes(),
+                this,
+                new KafkaSideChannel(cluster),
+                supervisor.created());
     }
 
     @Override

@@ -103,7 +103,9 @@ final class AmqpBroker implements Broker {
                 turns,
                 LocalDelivery.NEVER,
                 DeclaredTypes.IGNORED,
-                HostedService.Host.INDIFFERENT, new RabbitSideChannel(publishing::connection, topology), created);
+                HostedService.Host.INDIFFERENT,
+                new RabbitSideChannel(publishing::connection, topology),
+                created);
     }
 
     private BrokerStatus publishingStatus() {
@@ -252,7 +254,7 @@ final class AmqpBroker implements Broker {
 
     @Override
     public boolean takesMessages() {
-        return !closed && publishing.status() instanceof BrokerStatus.Connected ;
+        return !closed && publishing.status() instanceof BrokerStatus.Connected;
     }
 
     @Override
@@ -325,9 +327,7 @@ final class AmqpBroker implements Broker {
     }
 
     /** AMQP does not tell the bindings of a queue. */
-    private record Bindings(
-            TopologyMode mode, ExistingParts existing)
-            implements Routing {
+    private record Bindings(TopologyMode mode, ExistingParts existing) implements Routing {
 
         @Override
         public boolean binds(String queue) {

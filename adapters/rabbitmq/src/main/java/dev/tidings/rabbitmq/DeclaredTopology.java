@@ -190,7 +190,8 @@ final class DeclaredTopology {
     }
 
     /** A declaration does not tell whether it has created its queue. */
-    private static boolean isMissing(Connection connection, TopologyPart.Queue queue) throws IOException, TimeoutException {
+    private static boolean isMissing(Connection connection, TopologyPart.Queue queue)
+            throws IOException, TimeoutException {
         if (queue.name().endsWith(".dlq")) return false;
         try (var channel = Channels.open(connection)) {
             queue.verify(channel);

@@ -148,9 +148,7 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
     @Override
     public long untilRetry(long now) {
         long untilRenewal = listener.hasRefused ? Math.max(0, renewedAt + RENEWAL.toNanos() - now) : Long.MAX_VALUE;
-        return Math.min(
-                untilRenewal,
-                topology.untilRetry(now));
+        return Math.min(untilRenewal, topology.untilRetry(now));
     }
 
     /**
@@ -246,7 +244,7 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
         connection = null;
         if (last != null) last.giveUp();
         topology.forget();
-        }
+    }
 
     /** Accepts no more publishes, and waits until all have their verdicts, at most for {@code atMost}. */
     void stop(Duration atMost) {

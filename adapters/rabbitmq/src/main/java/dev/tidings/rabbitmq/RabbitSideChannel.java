@@ -9,7 +9,6 @@ import dev.tidings.TidingsException;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.broker.SideChannel;
 import java.io.IOException;
-
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -38,7 +37,8 @@ final class RabbitSideChannel implements SideChannel {
     private static final Duration BINDS_EVERY = Duration.ofSeconds(45);
 
     /** A vhost may have another default type. A listener that is stuck must not fill the broker. */
-    private static final Map<String, Object> ARGUMENTS = Map.of("x-queue-type", "classic", "x-max-length-bytes", 64 << 20);
+    private static final Map<String, Object> ARGUMENTS =
+            Map.of("x-queue-type", "classic", "x-max-length-bytes", 64 << 20);
 
     private final Supplier<@Nullable Connection> connection;
     private final TopologyMode mode;
@@ -133,7 +133,8 @@ final class RabbitSideChannel implements SideChannel {
         private final BiConsumer<String, byte[]> receiver;
         private @Nullable Channel channel;
         private volatile boolean isCancelled;
-        private final String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+        private final String id =
+                HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
         private String address = "";
         private long boundAt;
 
@@ -161,7 +162,8 @@ final class RabbitSideChannel implements SideChannel {
             var opened = open();
             channel = opened;
             isCancelled = false;
-            address = QUEUE + key + ".tmp-" + HexFormat.of().toHexDigits(opened.getConnection().hashCode()) + "-" + id;
+            address = QUEUE + key + ".tmp-"
+                    + HexFormat.of().toHexDigits(opened.getConnection().hashCode()) + "-" + id;
             opened.queueDeclare(address, false, true, true, ARGUMENTS);
             opened.basicConsume(
                     address,

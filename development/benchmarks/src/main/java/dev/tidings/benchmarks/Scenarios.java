@@ -46,7 +46,6 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new OutboxRate(),
             new Once(),
             new MonitoringCost(),
-            
             new EventAppends(),
             new SagaTime(),
             new Drain(),

@@ -116,7 +116,9 @@ final class DeliverySchedule {
         this.storeA = new ReplicatedStore(simulation, ofA, random.split(), wiring, (former, promoted) -> {});
         this.storeB = new ReplicatedStore(simulation, ofB, random.split(), wiring, this::excuseLostMessages);
         this.subscriber = new ScheduledSubscriber(
-                new ScheduledSubscriber.Plans(seed, plan, batches, sends, order), new ScheduledSubscriber.Surroundings(simulation, chances, ledger, traffic, wiring), this::letsHandlersEnd);
+                new ScheduledSubscriber.Plans(seed, plan, batches, sends, order),
+                new ScheduledSubscriber.Surroundings(simulation, chances, ledger, traffic, wiring),
+                this::letsHandlersEnd);
         if (!losses.isLossy() && failovers == Failovers.NONE) subscriber.expectNoLoss();
     }
 
@@ -218,7 +220,9 @@ final class DeliverySchedule {
             if (stored == null) continue;
             for (var start : stored.state().starts()) {
                 var since = start.since();
-                if (since == null || start.historyAfter() != null || start.exchange().isEmpty()) continue;
+                if (since == null
+                        || start.historyAfter() != null
+                        || start.exchange().isEmpty()) continue;
                 committedAt.forEach((id, at) -> {
                     if (!at.isAfter(since.plusMillis(1))) ledger.unowed(queue, id);
                 });

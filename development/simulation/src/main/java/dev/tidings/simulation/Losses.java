@@ -26,7 +26,8 @@ final class Losses {
         this.events = isLossy ? random.nextDouble() * random.nextDouble() : 0;
         this.letters = isLossy && random.nextBoolean() ? 0.2 : 0;
         this.watchesLong = random.nextInt(16) == 0;
-        this.subscriberStartsAfter = Duration.ofMillis(isLossy && random.nextInt(3) == 0 ? random.nextInt(1, 3_000) : 0);
+        this.subscriberStartsAfter =
+                Duration.ofMillis(isLossy && random.nextInt(3) == 0 ? random.nextInt(1, 3_000) : 0);
     }
 
     /** Returns whether the queues must heal. Otherwise the ledger excuses what a failover loses. */

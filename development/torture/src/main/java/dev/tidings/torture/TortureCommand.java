@@ -124,9 +124,7 @@ public final class TortureCommand implements Callable<Integer> {
                     "Longest stop of a process; default ${DEFAULT-VALUE}, which is longer than a consumer's lease.")
     private Duration longestPause = Duration.ofSeconds(35);
 
-    @Option(
-            names = "--archive",
-            description = "With transfers: repeats the audit, and expects it to pass.")
+    @Option(names = "--archive", description = "With transfers: repeats the audit, and expects it to pass.")
     private boolean hasArchive;
 
     @Option(

@@ -28,7 +28,8 @@ public record BrokerAdmin(
         LocalDelivery local,
         DeclaredTypes types,
         HostedService.Host host,
-        SideChannel sideChannel, CreatedQueues created) {
+        SideChannel sideChannel,
+        CreatedQueues created) {
 
     /**
      * Returns the parts for a broker that only publishes and consumes. It cannot move work between queues, so a
@@ -44,6 +45,8 @@ public record BrokerAdmin(
                 new Turns(),
                 LocalDelivery.NEVER,
                 DeclaredTypes.IGNORED,
-                HostedService.Host.INDIFFERENT, new PlainSideChannel(broker), new CreatedQueues());
+                HostedService.Host.INDIFFERENT,
+                new PlainSideChannel(broker),
+                new CreatedQueues());
     }
 }

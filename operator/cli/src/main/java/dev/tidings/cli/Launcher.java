@@ -100,7 +100,6 @@ public final class Launcher {
                 .addSubcommand(SagaCommand.commandLine(environment))
                 .addSubcommand(SubscriptionsCommand.commandLine(environment))
                 .addSubcommand(QueuesCommand.commandLine(environment))
-                
                 .addSubcommand(EventsCommand.commandLine(environment))
                 .addSubcommand(ContractsCommand.commandLine(environment))
                 .addSubcommand(new KafkaCommand(environment))

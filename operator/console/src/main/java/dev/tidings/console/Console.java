@@ -46,7 +46,7 @@ public final class Console implements AutoCloseable {
             OverviewRoutes.addTo(routes, context);
             FlowRoutes.addTo(routes, context);
             LeftoverRoutes.addTo(routes);
-            
+
             TrendRoutes.addTo(routes);
             FailedRoutes.addTo(routes, context);
             MessageRoutes.addTo(routes, context);

@@ -153,7 +153,8 @@ final class MarkedRows {
         return new QueueCursors(
                 new QueueCursors.Role(MARKUP, MARKUP, ""),
                 List.of(Start.pending(MARKUP, MARKUP).from(now, null)),
-                List.of(new Cursor(MARKUP, java.util.UUID.fromString(UUID), List.of(MARKUP), Map.of(MARKUP, now), heard)),
+                List.of(new Cursor(
+                        MARKUP, java.util.UUID.fromString(UUID), List.of(MARKUP), Map.of(MARKUP, now), heard)),
                 new QueueCursors.Past(now, true, now, false, MARKUP, now),
                 QueueCursors.Consent.NONE);
     }

@@ -303,8 +303,7 @@ public final class TidingsAutoConfiguration {
             builder.inboxRetention(properties.inboxRetention())
                     .relay(RelaySettings.DEFAULT.maxWaiting(properties.maxWaiting()));
             var archive = properties.archive();
-            if (archive != null)
-                builder.archive(archive);
+            if (archive != null) builder.archive(archive);
             builder.archiveWithoutBodies(properties.archiveWithoutBodies().toArray(String[]::new));
             if (!properties.heal()) builder.withoutHealing();
             if (store == null) return;

@@ -326,7 +326,9 @@ begin
                     where s.singleton and (s.retention, s.most_bytes, s.without_bodies) = (keep, size, bodiless) and my_source = any(s.sources)) then
         insert into archive_state as s (retention, most_bytes, without_bodies, sources) values (keep, size, bodiless, array[my_source])
             on conflict (singleton) do update
-           set retention = keep, most_bytes = size, without_bodies = bodiless, sources = array_remove(s.sources, my_source) || my_source;
+           set retention = keep, most_bytes = size, without_bodies = bodiless, sources = array_remove(s.sources, my_source) || my_source,
+               -- The database may be a copy of another service's, or of a template.
+               id = case when my_source = any(s.sources) then s.id else gen_random_uuid() end;
     end if;
     if exists (select from outbox_relay r where r.expires_at > now() and r.owner < me) then
         return null;

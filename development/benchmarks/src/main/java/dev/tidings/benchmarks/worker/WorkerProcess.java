@@ -54,7 +54,7 @@ public final class WorkerProcess implements AutoCloseable {
         command.addAll(library.heap());
         command.addAll(List.of("-cp", classPath, "-D" + Schemas.PREFIX_PROPERTY + "=" + prefix));
         command.addAll(COMPILER);
-        
+
         for (var name : System.getProperties().stringPropertyNames())
             if (name.startsWith("bench.")) command.add("-D" + name + "=" + System.getProperty(name));
         for (var option : System.getProperty("bench.options", "").split(";", -1))

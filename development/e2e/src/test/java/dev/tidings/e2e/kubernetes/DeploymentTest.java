@@ -99,9 +99,10 @@ class DeploymentTest {
             service.getBean(Tidings.class).inTransaction(tx -> tx.publish(new OrderPaid("4711")));
             await().until(() ->
                     number(PrivatePostgres.USER, "select count(*) from tidings.unhandled where ended = 1") == 1);
-            await().until(() ->
-                    number(PrivatePostgres.USER, "select count(*) from tidings.service_broker_note where key = 'location'")
-                            == 1);
+            await().until(() -> number(
+                            PrivatePostgres.USER,
+                            "select count(*) from tidings.service_broker_note where key = 'location'")
+                    == 1);
             await().until(() -> workDue() == 0);
         }
         isCarrierDown = false;

@@ -21,7 +21,9 @@ final class Cases {
     }
 
     Cases add(String sentence, Case test) {
-        if (Pattern.compile(System.getProperty("tidings.cases", "")).matcher(sentence).find()) cases.put(sentence, test);
+        if (Pattern.compile(System.getProperty("tidings.cases", ""))
+                .matcher(sentence)
+                .find()) cases.put(sentence, test);
         return this;
     }
 
@@ -31,7 +33,11 @@ final class Cases {
         cases.forEach((sentence, test) -> {
             var result = threads.submit(() -> {
                 try (var company = new Company()) {
-                    test.run(company);
+                    try {
+                        test.run(company);
+                    } catch (RuntimeException | AssertionError e) {
+                        throw new AssertionError(e + "\n" + company.state(), e);
+                    }
                 }
                 return sentence;
             });

@@ -131,7 +131,9 @@ final class Company implements AutoCloseable {
     }
 
     Answers<Service> services() {
-        return new Answers<>(offices.stream().map(Office::service)
+        return new Answers<>(
+                offices.stream()
+                        .map(Office::service)
                         .map(each -> new Answers.Answer<>(each, each))
                         .toList(),
                 List.of());
@@ -147,12 +149,27 @@ final class Company implements AutoCloseable {
         await().until(() -> Audit.hasCaughtUp(services(), List.of(), Duration.between(began, Instant.now())));
     }
 
+    /** Returns what helps to understand a failure. */
+    String state() {
+        return offices.stream()
+                .flatMap(each -> new JdbcTemplate(each.pool)
+                        .queryForList("""
+                    select state::text from queue_cursor
+                    union all select concat_ws(' ', queue, state, reason, count(*)) from unhandled group by queue, state, reason
+                    union all select concat_ws(' ', 'sagas', status, count(*)) from saga group by status
+                    union all select concat_ws(' ', 'inbox', consumer, count(*)) from inbox group by consumer
+                    union all select p::text from queue_progress p
+                    union all select r::text from archive_reader r""", String.class).stream().map(line -> each.name + ": " + line))
+                .collect(Collectors.joining("\n"));
+    }
+
     Operator operator() {
         return new Operator(offices.stream().map(each -> urlOf(each.database)).toList());
     }
 
     void purge(String queue) {
-        new JdbcTemplate(queues).update(
+        new JdbcTemplate(queues)
+                .update(
                         "delete from tidings_broker.message where queue = (select id from tidings_broker.queue where name = ?)",
                         queue);
     }
@@ -161,9 +178,8 @@ final class Company implements AutoCloseable {
     void awaitQuiet() {
         for (int hop = 0; hop < 3; hop++)
             await().until(() -> offices.stream()
-                            .allMatch(each ->
-                                    each.count("unhandled where state in ('RETRY', 'BEHIND')") + each.count("outbox")
-                                            == 0));
+                    .allMatch(each ->
+                            each.count("unhandled where state in ('RETRY', 'BEHIND')") + each.count("outbox") == 0));
     }
 
     @Override
@@ -256,8 +272,11 @@ final class Company implements AutoCloseable {
             var cursors = service().store().cursors();
             var store = cursors.read();
             var stored = requireNonNull(store.of(queue));
-            var older = stored.state().with(stored.state().consent(), store.now().minus(age));
-            assertThat(cursors.write(new CursorRecords.Stored(older, 1, Instant.EPOCH), stored.revision(), store.server())).isTrue();
+            var older =
+                    stored.state().with(stored.state().consent(), store.now().minus(age));
+            assertThat(cursors.write(
+                            new CursorRecords.Stored(older, 1, Instant.EPOCH), stored.revision(), store.server()))
+                    .isTrue();
         }
 
         List<String> troubles() {

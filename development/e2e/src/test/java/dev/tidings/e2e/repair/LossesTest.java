@@ -1,5 +1,11 @@
 package dev.tidings.e2e.repair;
 
+import static dev.tidings.e2e.repair.Company.note;
+import static dev.tidings.e2e.repair.Company.noting;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
@@ -8,9 +14,7 @@ import dev.tidings.Subscription;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.kafka.SharedKafka;
 import dev.tidings.e2e.repair.Company.Billed;
-import dev.tidings.e2e.repair.Company.Office;
 import dev.tidings.e2e.repair.Company.Placed;
-import org.junit.jupiter.api.Tag;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.operations.subscription.Seek;
 import dev.tidings.rabbitmq.RabbitBroker;
@@ -31,13 +35,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-
-import static dev.tidings.e2e.repair.Company.note;
-import static dev.tidings.e2e.repair.Company.noting;
-import static java.util.Objects.requireNonNull;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** With no setting and no command, a queue ends up with every event that it is owed, once and in order. */
 class LossesTest {
@@ -50,13 +49,23 @@ class LossesTest {
     Stream<DynamicTest> each_transport_heals() {
         return new Cases()
                 .add("on Kafka, a late start and deleted records heal", LossesTest::onKafka)
-                .add("on RabbitMQ, a late start, a purge, a deleted binding and an empty broker heal", LossesTest::onRabbit)
-                .add("without the rights on RabbitMQ, a service works, and one trouble names them", LossesTest::withoutRights)
+                .add(
+                        "on RabbitMQ, a late start, a purge, a deleted binding and an empty broker heal",
+                        LossesTest::onRabbit)
+                .add(
+                        "without the rights on RabbitMQ, a service works, and one trouble names them",
+                        LossesTest::withoutRights)
                 .add("a queue that is taken over repeats nothing", LossesTest::takeover)
-                .add("in PostgreSQL, a late start and a purge heal, and a second subscriber gets nothing twice", LossesTest::inPostgres)
+                .add(
+                        "in PostgreSQL, a late start and a purge heal, and a second subscriber gets nothing twice",
+                        LossesTest::inPostgres)
                 .add("a new handler gets what its version has published before the start", LossesTest::newHandler)
-                .add("a slow handler's event is not fetched, and harmless operations pass the audit", LossesTest::harmless)
-                .add("a lost event without a body is a dead letter, and one without a link keeps its order", LossesTest::incomplete)
+                .add(
+                        "a slow handler's event is not fetched, and harmless operations pass the audit",
+                        LossesTest::harmless)
+                .add(
+                        "a lost event without a body is a dead letter, and one without a link keeps its order",
+                        LossesTest::incomplete)
                 .add("a new queue gets no part of an old type, until a person seeks", LossesTest::oldType)
                 .run();
     }
@@ -82,7 +91,9 @@ class LossesTest {
     }
 
     private static void onKafka(Company company) throws Exception {
-        company.use(() -> KafkaBroker.builder(SharedKafka.servers(), "healing").prefix("healing").build());
+        company.use(() -> KafkaBroker.builder(SharedKafka.servers(), "healing")
+                .prefix("healing")
+                .build());
         var shop = company.open("shop", builder -> builder);
         shop.place(0, 50);
         var mails = company.open("mails", noting(MAILS));
@@ -91,9 +102,13 @@ class LossesTest {
         mails.stop();
         shop.place(50, 70);
         try (var admin = Admin.create(Map.of("bootstrap.servers", SharedKafka.servers()))) {
-            var topic = admin.describeTopics(List.of("order.events")).allTopicNames().get().get("order.events");
+            var topic = admin.describeTopics(List.of("order.events"))
+                    .allTopicNames()
+                    .get()
+                    .get("order.events");
             for (var each : requireNonNull(topic).partitions())
-                admin.deleteRecords(Map.of(new TopicPartition(topic.name(), each.partition()), RecordsToDelete.beforeOffset(-1)))
+                admin.deleteRecords(Map.of(
+                                new TopicPartition(topic.name(), each.partition()), RecordsToDelete.beforeOffset(-1)))
                         .all()
                         .get();
         }
@@ -155,9 +170,14 @@ class LossesTest {
         Company.Office mails;
         try (var connection = vhost.connect()) {
             var channel = connection.createChannel();
-            channel.queueDeclare(MAILS, true, false, false, Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000));
+            channel.queueDeclare(
+                    MAILS, true, false, false, Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000));
             channel.queueBind(MAILS, "order.events", "order.placed");
-            channel.basicConsume(MAILS, true, (tag, delivery) -> taken.add(delivery.getProperties().getMessageId()), tag -> {});
+            channel.basicConsume(
+                    MAILS,
+                    true,
+                    (tag, delivery) -> taken.add(delivery.getProperties().getMessageId()),
+                    tag -> {});
             shop.place(0, 20);
             mails = company.open("mails", noting(MAILS).ordered(Ordering.NONE));
             shop.place(20, 40);
@@ -172,10 +192,14 @@ class LossesTest {
     private static void newHandler(Company company) throws Exception {
         var billing = company.open("billing", noting("billing"));
         var second = billing.builder()
-                .subscribe(noting("billing").on(Billed.class, (message, tx) -> note(tx, message.data().number())))
+                .subscribe(noting("billing")
+                        .on(
+                                Billed.class,
+                                (message, tx) -> note(tx, message.data().number())))
                 .build();
         try (second) {
-            second.inTransaction(tx -> IntStream.range(0, 20).forEach(number -> tx.publish(new Billed("c" + number % 5, number))));
+            second.inTransaction(tx ->
+                    IntStream.range(0, 20).forEach(number -> tx.publish(new Billed("c" + number % 5, number))));
             await().until(() -> billing.count("outbox") == 0);
             second.start();
             await().until(() -> billing.count("queue_cursor where state::text like '%order.billed%'") == 1);
@@ -192,10 +216,12 @@ class LossesTest {
             runs.incrementAndGet();
             release.await();
         });
-        var mails = company.open("mails", builder -> builder.subscribe(slow)
-                .subscribe(noting("each-copy").atLeastOnce())
-                .subscribe(noting("paused"))
-                .subscribe(Subscription.of("watcher").on(Billed.class, (message, tx) -> {})));
+        var mails = company.open(
+                "mails",
+                builder -> builder.subscribe(slow)
+                        .subscribe(noting("each-copy").atLeastOnce())
+                        .subscribe(noting("paused"))
+                        .subscribe(Subscription.of("watcher").on(Billed.class, (message, tx) -> {})));
         var cold = company.open("cold", noting("cold"));
         cold.stop();
         mails.tidings().pauses().pause("paused", "maintenance");
@@ -204,7 +230,8 @@ class LossesTest {
             second.start();
             shop.place(0, 1);
             // Two more rounds follow the first answer that names the event.
-            await().until(() -> mails.count("queue_cursor where queue = 'slow' and state::text like '%\"isBehind\": true%'") == 1);
+            await().until(() ->
+                    mails.count("queue_cursor where queue = 'slow' and state::text like '%\"isBehind\": true%'") == 1);
             var named = Instant.now();
             await().until(() -> mails.count("queue_progress where seen_at > '" + named.plusSeconds(12) + "'") == 2);
             assertThat(mails.count("unhandled where queue = 'slow'")).isZero();

@@ -85,8 +85,7 @@ class RestoredShopTest {
                 var queues = audit(shop);
                 assertThat(lostOrders(queues)).containsExactlyInAnyOrderElementsOf(lost);
                 assertThat(queues.valueStream()
-                                .mapToLong(each -> each.path("missing").asLong()
-                                        )
+                                .mapToLong(each -> each.path("missing").asLong())
                                 .sum())
                         .isZero();
             });

@@ -1,5 +1,10 @@
 package dev.tidings.e2e.repair;
 
+import static dev.tidings.e2e.repair.Company.note;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
 import dev.tidings.Command;
 import dev.tidings.CommandType;
 import dev.tidings.EventType;
@@ -15,7 +20,6 @@ import dev.tidings.e2e.repair.Company.Placed;
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StreamId;
-import org.junit.jupiter.api.Tag;
 import dev.tidings.operations.audit.Settlements;
 import dev.tidings.operations.subscription.Seek;
 import dev.tidings.saga.Saga;
@@ -27,13 +31,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-
-import static dev.tidings.e2e.repair.Company.note;
-import static dev.tidings.e2e.repair.Company.noting;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 /** A handler runs again after a restore or a seek, and what it publishes takes effect once. */
 class SecondRunsTest {
@@ -59,8 +58,12 @@ class SecondRunsTest {
                 .add("ids are the same in a batch, after a savepoint and after a rename", SecondRunsTest::renamed)
                 .add("ids are the same through an append, a projection and a schedule", SecondRunsTest::projected)
                 .add("a second run with other data or an invented subject is parked", SecondRunsTest::otherResult)
-                .add("a short step back waits too, if the queue has published without stable ids", SecondRunsTest::randomIds)
-                .add("a restored publisher's lost changes fail the audit, and its later events heal", SecondRunsTest::publisher)
+                .add(
+                        "a short step back waits too, if the queue has published without stable ids",
+                        SecondRunsTest::randomIds)
+                .add(
+                        "a restored publisher's lost changes fail the audit, and its later events heal",
+                        SecondRunsTest::publisher)
                 .add("a seek to now gives up what a purge has taken", SecondRunsTest::seekNow)
                 .add("different messages of one cause never share an id", SecondRunsTest::distinctIds)
                 .add("the follow-up of an old message is not too old for a saga's retention", SecondRunsTest::oldCause)
@@ -76,7 +79,12 @@ class SecondRunsTest {
     }
 
     private static Office books(Company company) {
-        return company.open("books", Subscription.of("books").on(Billed.class, (message, tx) -> note(tx, message.data().number())));
+        return company.open(
+                "books",
+                Subscription.of("books")
+                        .on(
+                                Billed.class,
+                                (message, tx) -> note(tx, message.data().number())));
     }
 
     /** Charges 2n and 2n + 1 for the order n. No timeout helps it within a test. */
@@ -84,10 +92,16 @@ class SecondRunsTest {
         return Saga.named("order", 1, Placed.class)
                 .startedBy(Placed.class, Placed::number, placed -> placed)
                 .deadline(Duration.ofDays(1))
-                .step("first", Charge.class, order -> new Charge(2 * order.number()), step -> step.timeout(Duration.ofHours(1))
-                        .compensation(Charge.class, order -> new Charge(-1)))
-                .step("second", Charge.class, order -> new Charge(2 * order.number() + 1), step -> step.timeout(Duration.ofHours(1))
-                        .compensation(Charge.class, order -> new Charge(-1)))
+                .step(
+                        "first",
+                        Charge.class,
+                        order -> new Charge(2 * order.number()),
+                        step -> step.timeout(Duration.ofHours(1)).compensation(Charge.class, order -> new Charge(-1)))
+                .step(
+                        "second",
+                        Charge.class,
+                        order -> new Charge(2 * order.number() + 1),
+                        step -> step.timeout(Duration.ofHours(1)).compensation(Charge.class, order -> new Charge(-1)))
                 .local("bill", (order, tx) -> {
                     tx.publish(new Billed(order.customer(), order.number()));
                     return order;
@@ -112,13 +126,17 @@ class SecondRunsTest {
 
     private static void awaitRepeated(Office restored, Office books) {
         await().until(() -> restored.count("archive where type = 'order.billed'") == 20);
-        await().until(() -> books.count("(select from inbox where run is not null group by id having max(handled_at) > min(handled_at) + interval '1 second') i") == 20);
+        await().until(() -> books.count(
+                        "(select from inbox where run is not null group by id having max(handled_at) > min(handled_at) + interval '1 second') i")
+                == 20);
         books.awaitEachOnce(20);
         assertThat(books.count("unhandled")).isZero();
     }
 
     private static void awaitNoted(Office publisher, String queue) {
-        await().until(() -> publisher.count("archive_reader where queue = '" + queue + "' and reached >= (select max(sent_at) from archive)") > 0);
+        await().until(() -> publisher.count("archive_reader where queue = '" + queue
+                        + "' and reached >= (select max(sent_at) from archive)")
+                > 0);
     }
 
     private static void longStepBack(Company company) throws Exception {
@@ -174,7 +192,8 @@ class SecondRunsTest {
         var orders = company.open("orders", builder -> builder.saga(saga()));
         var shop = company.open("shop", builder -> builder);
         shop.place(100, 101);
-        await().until(() -> orders.count("queue_cursor where queue like '%.replies' and state::text like '%positions%'") == 1);
+        await().until(() ->
+                orders.count("queue_cursor where queue like '%.replies' and state::text like '%positions%'") == 1);
         cards.execute("delete from effect");
         books.execute("delete from effect");
         cards.stop();
@@ -197,12 +216,13 @@ class SecondRunsTest {
 
     private static void renamed(Company company) {
         var books = books(company);
-        var billing = company.open(BILLING, Subscription.of(BILLING).batched(16).concurrency(1).on(Placed.class, (message, tx) -> {
-            var before = tx.connection().setSavepoint();
-            bill(message, tx);
-            tx.connection().rollback(before);
-            bill(message, tx);
-        }));
+        var billing = company.open(
+                BILLING, Subscription.of(BILLING).batched(16).concurrency(1).on(Placed.class, (message, tx) -> {
+                    var before = tx.connection().setSavepoint();
+                    bill(message, tx);
+                    tx.connection().rollback(before);
+                    bill(message, tx);
+                }));
         loseTwenty(company, billing, books);
 
         billing.deploy(builder -> builder.subscribe(billing("accounting").formerly(BILLING)));
@@ -213,11 +233,23 @@ class SecondRunsTest {
     private static void projected(Company company) {
         var books = books(company);
         var billing = company.found(BILLING);
-        billing.deploy(builder -> builder.subscribe(Subscription.of(BILLING).on(Placed.class, (message, tx) -> billing.tidings()
-                        .events()
-                        .append(tx, StreamId.of("order", message.data().number()), ExpectedVersion.any(), List.of(message.data()))))
+        billing.deploy(builder -> builder.subscribe(Subscription.of(BILLING)
+                        .on(
+                                Placed.class,
+                                (message, tx) -> billing.tidings()
+                                        .events()
+                                        .append(
+                                                tx,
+                                                StreamId.of(
+                                                        "order", message.data().number()),
+                                                ExpectedVersion.any(),
+                                                List.of(message.data()))))
                 .project(Projection.named("bills")
-                        .on(Placed.class, (event, tx) -> tx.schedule(Duration.ofMillis(1), new Billed("c", event.data().number())))));
+                        .on(
+                                Placed.class,
+                                (event, tx) -> tx.schedule(
+                                        Duration.ofMillis(1),
+                                        new Billed("c", event.data().number())))));
         loseTwenty(company, billing, books);
 
         billing.start();
@@ -243,8 +275,10 @@ class SecondRunsTest {
     }
 
     private static void randomIds(Company company) throws Exception {
-        var billing = company.open(BILLING, Subscription.of(BILLING)
-                .onBatch(Placed.class, (messages, tx) -> messages.forEach(each -> bill(each, tx))));
+        var billing = company.open(
+                BILLING,
+                Subscription.of(BILLING)
+                        .onBatch(Placed.class, (messages, tx) -> messages.forEach(each -> bill(each, tx))));
         var shop = company.open("shop", builder -> builder);
         shop.place(0, 50);
         await().until(() -> billing.count("queue_cursor where state::text like '%\"hasRandomIds\": true%'") == 1);
@@ -261,7 +295,12 @@ class SecondRunsTest {
     }
 
     private static void publisher(Company company) throws Exception {
-        var mails = company.open("mails", Subscription.of("mails").on(Placed.class, (message, tx) -> note(tx, message.data().number())));
+        var mails = company.open(
+                "mails",
+                Subscription.of("mails")
+                        .on(
+                                Placed.class,
+                                (message, tx) -> note(tx, message.data().number())));
         var shop = company.open("shop", builder -> builder);
         shop.place(0, 5);
         shop.backUp();
@@ -278,7 +317,8 @@ class SecondRunsTest {
         mails.awaitEachOnceInOrder(15);
         assertThat(company.audit().lost()).isEqualTo(5);
         await().until(() -> mails.troubles().contains("changes-lost"));
-        assertThat(Settlements.settle(company.services(), company.audit(), "ada", "entered again")).isEqualTo(5);
+        assertThat(Settlements.settle(company.services(), company.audit(), "ada", "entered again"))
+                .isEqualTo(5);
         assertThat(company.audit().isProven()).isTrue();
     }
 
@@ -302,14 +342,18 @@ class SecondRunsTest {
         var numbers = new AtomicInteger();
         MessageHandler<Placed> twice = (message, tx) -> tx.publishAll(
                 List.of(new Billed("c", numbers.getAndIncrement()), new Billed("c", numbers.getAndIncrement())));
-        company.open(BILLING, builder -> builder.subscribe(Subscription.of("one").on(Placed.class, twice))
-                .subscribe(Subscription.of("other").on(Placed.class, twice))
-                .subscribe(Subscription.of("each-copy").atLeastOnce().on(Placed.class, twice)));
+        company.open(
+                BILLING,
+                builder -> builder.subscribe(Subscription.of("one").on(Placed.class, twice))
+                        .subscribe(Subscription.of("other").on(Placed.class, twice))
+                        .subscribe(Subscription.of("each-copy").atLeastOnce().on(Placed.class, twice)));
         var shop = company.open("shop", builder -> builder);
         var sent = shop.place(0, 1).getFirst();
         books.awaitEachOnce(6);
 
-        shop.tidings().inTransaction(tx -> tx.publish(sent.data(), PublishOptions.none().id(sent.id())));
+        shop.tidings()
+                .inTransaction(
+                        tx -> tx.publish(sent.data(), PublishOptions.none().id(sent.id())));
 
         books.awaitEachOnce(8);
     }
@@ -317,15 +361,18 @@ class SecondRunsTest {
     private static void oldCause(Company company) {
         var books = books(company);
         var cards = cards(company);
-        var orders = company.open("orders", builder -> builder.retention(Duration.ofDays(3)).saga(saga()));
-        company.open("intake", Subscription.of("intake").on(Asked.class, (message, tx) -> tx.publish(new Placed("c", 0))));
+        var orders = company.open(
+                "orders", builder -> builder.retention(Duration.ofDays(3)).saga(saga()));
+        company.open(
+                "intake", Subscription.of("intake").on(Asked.class, (message, tx) -> tx.publish(new Placed("c", 0))));
         await().until(() -> orders.count("saga_participation where step = 'forgotten-before'") == 1);
         var then = Instant.now().minus(Duration.ofDays(5));
         var id = new UUID(then.toEpochMilli() << 16 | 0x7000, Long.MIN_VALUE).toString();
 
         company.open("shop", builder -> builder.types(Asked.class))
                 .tidings()
-                .inTransaction(tx -> tx.publish(new Asked(), PublishOptions.none().id(id).time(then)));
+                .inTransaction(tx ->
+                        tx.publish(new Asked(), PublishOptions.none().id(id).time(then)));
 
         books.awaitEachOnce(1);
         cards.awaitEachOnce(2);

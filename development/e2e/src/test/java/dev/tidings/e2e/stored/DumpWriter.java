@@ -158,7 +158,7 @@ final class DumpWriter {
             subscriber.start();
             tidings.start();
             tidings.inTransaction(tx -> tx.publish(new Drifted("reached", 1)));
-            
+
             awaitRows(0, "tidings.outbox");
         }
     }
@@ -195,7 +195,7 @@ final class DumpWriter {
             });
         }
         cancel("unwanted");
-        }
+    }
 
     private void failMessages(Tidings tidings) {
         publishWithIds(tidings);

@@ -37,7 +37,8 @@ final class LeftoverCases {
                 LeftoverCases::removedHandler,
                 TroubleKind.RISKY_SETUP,
                 LeftoverCases::secondTransport,
-                TroubleKind.HEALING_REFUSED, LeftoverCases::narrowRights);
+                TroubleKind.HEALING_REFUSED,
+                LeftoverCases::narrowRights);
     }
 
     private static Remedy narrowRights(Ward ward) throws Exception {

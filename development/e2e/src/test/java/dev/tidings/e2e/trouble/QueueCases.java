@@ -77,13 +77,15 @@ final class QueueCases {
     private static Remedy lostCommit(Ward ward) throws Exception {
         ward.start();
         ward.publish(new UserCreated("ada"));
-        ward.change("update {schema}.archive_reader set reached = reached where reached > (select max(sent_at) from {schema}.archive)");
+        ward.change(
+                "update {schema}.archive_reader set reached = reached where reached > (select max(sent_at) from {schema}.archive)");
         var cursors = ward.service().store().cursors();
         ward.change("delete from {schema}.inbox");
         await().until(() -> {
             var store = cursors.read();
             var stored = requireNonNull(store.of(Mail.QUEUE));
-            var older = stored.state().with(stored.state().consent(), store.now().minus(Duration.ofHours(1)));
+            var older =
+                    stored.state().with(stored.state().consent(), store.now().minus(Duration.ofHours(1)));
             return cursors.write(new CursorRecords.Stored(older, 1, Instant.EPOCH), stored.revision(), store.server());
         });
         return () -> new Repair(ward.service(), Mail.QUEUE).run("ada", "");

@@ -191,7 +191,8 @@ final class RelayStage {
                     local,
                     admin.types(),
                     admin.host(),
-                    admin.sideChannel(), admin.created());
+                    admin.sideChannel(),
+                    admin.created());
         }
 
         void cutOff(boolean cutOff) {

@@ -1,6 +1,5 @@
 package dev.tidings.torture.bank;
 
-
 import dev.tidings.operations.Service;
 import dev.tidings.operations.audit.Audit;
 import dev.tidings.operations.audit.AuditReport;
@@ -61,7 +60,8 @@ public final class Auditing implements AutoCloseable {
     }
 
     private Answers<Service> all() {
-        return new Answers<>(services.stream().map(each -> new Answers.Answer<>(each, each)).toList(), List.of());
+        return new Answers<>(
+                services.stream().map(each -> new Answers.Answer<>(each, each)).toList(), List.of());
     }
 
     /** Audits a run that has settled, and returns all alarms. */

@@ -90,7 +90,8 @@ final class Housekeeping {
         instance.messaging.published().whenNew(housekeeper.add("description", recorder));
         housekeeper.add("trends", trends);
         var settings = instance.blueprint.settings();
-        this.archive = new ArchiveKeeper(store.archive(), name, instance.source, settings.archive(), instance.environment);
+        this.archive =
+                new ArchiveKeeper(store.archive(), name, instance.source, settings.archive(), instance.environment);
         housekeeper.add("archive", archive);
         this.healing = newHealing(name);
         healing.addTo(housekeeper);

@@ -191,7 +191,9 @@ final class WithStore extends Assembly {
                 memory,
                 store.unhandled(),
                 store.followers(),
-                store.order(), cursors, answers,
+                store.order(),
+                cursors,
+                answers,
                 store.pauses(),
                 store.recurrences(),
                 (queue, usual) -> requireNonNull(sagas).kindOf(queue, usual));

@@ -49,7 +49,7 @@ public final class Forwarders {
         this.types = types;
         this.format = format;
         this.environment = environment;
-        this.brokers = new OtherBrokers( types, environment);
+        this.brokers = new OtherBrokers(types, environment);
     }
 
     /**

@@ -70,7 +70,7 @@ final class OtherBrokers {
     void awaitExchange(Broker broker, String exchange) throws InterruptedException {
         if (!environment.await(declare(broker, exchange), DECLARES_WITHIN))
             throw new UnavailableException("no connection to " + broker.system() + ": " + broker.status());
-        }
+    }
 
     /** Returns the last answer of the brokers, and asks again on another thread, because a broker may be slow. */
     synchronized List<Trouble> troubles() {

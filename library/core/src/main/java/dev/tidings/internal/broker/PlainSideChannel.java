@@ -60,7 +60,8 @@ public final class PlainSideChannel implements SideChannel {
 
     @Override
     public String grants(Set<String> read, Set<String> written) {
-        return "The service needs a temporary queue on the exchanges " + read + ", and must publish to " + written + ".";
+        return "The service needs a temporary queue on the exchanges " + read + ", and must publish to " + written
+                + ".";
     }
 
     private final class Queue implements Listener, TemporaryConsumer {

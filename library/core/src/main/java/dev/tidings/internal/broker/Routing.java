@@ -1,6 +1,5 @@
 package dev.tidings.internal.broker;
 
-
 /** What a broker knows of the way of events, beyond its verdicts. Thread-safe. */
 public interface Routing {
 

@@ -171,10 +171,8 @@ final class ConsumerFactory {
         returnReaders.add(returns);
         var predecessors = subscription.followsLinks()
                 ? new Predecessors(
-                        subscription,
-                        store.order(),
-                        parts.broker().admin().routing(),
-                        store.memory(), store.cursors()) : null;
+                        subscription, store.order(), parts.broker().admin().routing(), store.memory(), store.cursors())
+                : null;
         var order =
                 new QueueOrder(subscription.ordering(), subscription.isOrdered(), subscription.types(), predecessors);
         var followers = new Followers(order, store.followers(), returns, gates.stopping(), parts.environment());

@@ -105,7 +105,8 @@ public final class Consumers {
             Unhandled unhandled,
             FollowerRecords followers,
             OrderRecords order,
- KnownCursors cursors, Answers answers,
+            KnownCursors cursors,
+            Answers answers,
             Pauses pauses,
             Recurrences recurrences,
             BiFunction<String, Deduplication, QueueKind> ownKinds) {}

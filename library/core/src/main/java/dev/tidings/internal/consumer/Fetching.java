@@ -140,9 +140,7 @@ final class Fetching {
             giveWayTo(obstacles);
             turn.want(handOver.phase() != Phase.IDLE || !(obstacles.any() || isCutOff()));
             if (handOver.phase() == Phase.IDLE && !obstacles.any() && reading != Reading.NONE) {
-                if (!hasRoom()
-                        || (breaker == State.HALF_OPEN && hasProbe())
-                        ) return SOON;
+                if (!hasRoom() || (breaker == State.HALF_OPEN && hasProbe())) return SOON;
                 consume();
             }
             if (handOver.phase() == Phase.RECALLING) return SOON;

@@ -56,8 +56,8 @@ public final class CauseMarks {
     }
 
     /** Runs work whose messages also get the marks of these causes. */
-    public static <R extends @Nullable Object> R around(@Nullable String queue, List<? extends Message<?>> causes, Callable<R> work)
-            throws Exception {
+    public static <R extends @Nullable Object> R around(
+            @Nullable String queue, List<? extends Message<?>> causes, Callable<R> work) throws Exception {
         var inner = new CauseMarks(queue, causes.size() == 1 ? causes.getFirst().id() : null, currentMarks());
         for (var cause : causes) on(cause).forEach(inner::append);
         return WorkContext.with(inner, work::call);

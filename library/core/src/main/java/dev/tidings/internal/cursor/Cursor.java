@@ -1,6 +1,7 @@
 package dev.tidings.internal.cursor;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public record Cursor(
 
     /** Returns this cursor after a person's decision, at the given time at the latest. */
     public Cursor acceptedAt(Instant latest) {
-        var limit = latest.plusMillis(heard.offsetMillis());
+        var limit = latest.plusMillis(heard.offsetMillis()).truncatedTo(ChronoUnit.MICROS); // as an answer repeats it
         var lowered = new TreeMap<>(positions);
         lowered.replaceAll((pattern, position) -> position.isAfter(limit) ? limit : position);
         return new Cursor(exchange, archive, publishers, lowered, heard.accepted());

@@ -25,6 +25,12 @@ public record QueueCursors(Role role, List<Start> starts, List<Cursor> cursors, 
     /** A cursor without an answer for this time has a publisher or a queue that does not run. */
     public static final Duration SILENCE = Duration.ofSeconds(35);
 
+    /** An answer lists the messages that are so old. */
+    private static final Duration LISTED_WITHIN = Duration.ofSeconds(14);
+
+    /** An archive that is silent for so long has been replaced, if another one answers for its publishers. */
+    private static final Duration REPLACED_AFTER = Duration.ofMinutes(10);
+
     public QueueCursors {
         starts = List.copyOf(starts);
         cursors = List.copyOf(cursors);
@@ -70,12 +76,16 @@ public record QueueCursors(Role role, List<Start> starts, List<Cursor> cursors, 
     }
 
     public @Nullable Start startOf(String name) {
-        return starts.stream().filter(each -> each.name().equals(name)).findAny().orElse(null);
+        return starts.stream()
+                .filter(each -> each.name().equals(name))
+                .findAny()
+                .orElse(null);
     }
 
     public @Nullable Cursor cursorInto(UUID archive, String exchange) {
         return cursors.stream()
-                .filter(each -> each.archive().equals(archive) && each.exchange().equals(exchange))
+                .filter(each ->
+                        each.archive().equals(archive) && each.exchange().equals(exchange))
                 .findAny()
                 .orElse(null);
     }
@@ -94,11 +104,11 @@ public record QueueCursors(Role role, List<Start> starts, List<Cursor> cursors, 
         return withStarts(starts.stream().filter(each -> !each.isUnbound()).toList()).cursors().stream();
     }
 
-    /** Returns whether a known publisher has not answered on this server yet. */
+    /** Returns whether a known publisher has not yet listed all that it has sent before the start on this server. */
     public boolean awaitsAnswers(Instant now) {
         var arrivedAt = past.arrivedAt();
         if (now.isAfter(arrivedAt.plus(AWAITS_ANSWERS))) return false;
-        return bound().anyMatch(each -> each.heard().at().isBefore(arrivedAt));
+        return bound().anyMatch(each -> each.heard().at().isBefore(arrivedAt.plus(LISTED_WITHIN)));
     }
 
     /** Returns until when the timers of the queue's saga must wait, so that no timeout overtakes a lost reply. */
@@ -115,9 +125,11 @@ public record QueueCursors(Role role, List<Start> starts, List<Cursor> cursors, 
         var kept = new ArrayList<Cursor>();
         for (var cursor : cursors) {
             var positions = new TreeMap<>(cursor.positions());
-            positions.keySet().removeIf(pattern -> others.stream()
-                    .noneMatch(start -> start.name().equals(cursor.exchange() + " " + pattern)
-                            && start.since() != null));
+            positions
+                    .keySet()
+                    .removeIf(pattern -> others.stream()
+                            .noneMatch(start ->
+                                    start.name().equals(cursor.exchange() + " " + pattern) && start.since() != null));
             if (!positions.isEmpty()) kept.add(cursor.at(positions));
         }
         return new QueueCursors(role, others, kept, past, consent);
@@ -128,6 +140,12 @@ public record QueueCursors(Role role, List<Start> starts, List<Cursor> cursors, 
         int index = all.indexOf(cursorInto(changed.archive(), changed.exchange()));
         if (index < 0) all.add(changed);
         else all.set(index, changed);
+        all.removeIf(each -> each.exchange().equals(changed.exchange())
+                && changed.publishers().containsAll(each.publishers())
+                && each.heard()
+                        .at()
+                        .plus(REPLACED_AFTER)
+                        .isBefore(changed.heard().at()));
         return new QueueCursors(role, starts, all, past, consent);
     }
 

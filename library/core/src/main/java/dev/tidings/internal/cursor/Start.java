@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 public record Start(
         String exchange,
         String pattern,
-        @Nullable Instant since, @Nullable Instant eventsSince, @Nullable Instant historyAfter, boolean isUnbound) {
+        @Nullable Instant since,
+        @Nullable Instant eventsSince,
+        @Nullable Instant historyAfter,
+        boolean isUnbound) {
 
     public static Start pending(String exchange, String pattern) {
         return new Start(exchange, pattern, null, null, null, false);
@@ -46,6 +49,8 @@ public record Start(
     }
 
     public boolean overlaps(Start other) {
-        return !exchange.isEmpty() && exchange.equals(other.exchange) && new KeyPattern(pattern).overlaps(other.pattern);
+        return !exchange.isEmpty()
+                && exchange.equals(other.exchange)
+                && new KeyPattern(pattern).overlaps(other.pattern);
     }
 }

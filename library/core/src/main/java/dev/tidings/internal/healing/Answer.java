@@ -72,7 +72,8 @@ record Answer(
                     in.time(),
                     in.time(),
                     in.flag(),
-                    in.flag(), in.optional(from -> new Line(from.text(), from.flag())));
+                    in.flag(),
+                    in.optional(from -> new Line(from.text(), from.flag())));
         }
     }
 
@@ -115,9 +116,11 @@ record Answer(
         out.positions(listing.from()).time(listing.until()).flag(listing.hasMore());
         out.list(listing.entries(), (to, each) -> each.writeTo(to)).number(listing.skipped());
         out.time(past.highest()).duration(past.stepBack()).number(past.passedBeyond());
-        out.list(bodies, (to, body) -> to.text(body.id())
-                .text(body.routingKey())
-                .optional(body.content(), (rest, content) -> content.writeTo(rest)));
+        out.list(
+                bodies,
+                (to, body) -> to.text(body.id())
+                        .text(body.routingKey())
+                        .optional(body.content(), (rest, content) -> content.writeTo(rest)));
         return out.list(later, (to, each) -> each.writeTo(to)).toBytes();
     }
 

@@ -56,8 +56,7 @@ final class Answerer implements Chore {
     Set<String> answersOn() {
         var view = lastView();
         var names = mailbox.refusedExchanges();
-        if (view != null)
-            for (var each : view.types()) names.add(new Source(each.exchange(), each.queue()).again());
+        if (view != null) for (var each : view.types()) names.add(new Source(each.exchange(), each.queue()).again());
         return names;
     }
 
@@ -114,7 +113,10 @@ final class Answerer implements Chore {
             try {
                 send(batch.asker(), new Inquiry(ask, view, askedAt, parts).answer(now));
             } catch (StoreException | DateTimeException | ArithmeticException e) {
-                log.warn("ask not answered, queue={}: {}", LogText.of(ask.source().queue()), LogText.of(e));
+                log.warn(
+                        "ask not answered, queue={}: {}",
+                        LogText.of(ask.source().queue()),
+                        LogText.of(e));
             }
         }
     }

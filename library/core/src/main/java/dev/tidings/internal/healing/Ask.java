@@ -26,7 +26,11 @@ record Ask(
         List<String> wanted) {
 
     /** A {@code Start}, by the ages of its times. */
-    record Claim(String pattern, Duration since, Duration eventsSince, @Nullable Duration historyAfter) {}
+    record Claim(
+            String pattern,
+            Duration since,
+            Duration eventsSince,
+            @Nullable Duration historyAfter) {}
 
     /** @param asker the routing key for the answers */
     record Batch(String asker, List<Ask> asks) {
@@ -46,9 +50,12 @@ record Ask(
 
     private void writeTo(WireWriter out) {
         out.source(source).optional(archive, WireWriter::uuid).number(version).flag(keepsOrder);
-        out.list(claims, (to, claim) -> to.text(claim.pattern())
-                .duration(claim.since()).duration(claim.eventsSince())
-                .optional(claim.historyAfter(), WireWriter::duration));
+        out.list(
+                claims,
+                (to, claim) -> to.text(claim.pattern())
+                        .duration(claim.since())
+                        .duration(claim.eventsSince())
+                        .optional(claim.historyAfter(), WireWriter::duration));
         out.list(positions.entrySet(), (to, each) -> to.uuid(each.getKey()).positions(each.getValue()));
         out.list(wanted, WireWriter::text);
     }
@@ -59,7 +66,8 @@ record Ask(
                 in.optional(WireReader::uuid),
                 (int) in.number(),
                 in.flag(),
-                in.list(from -> new Claim(from.text(), from.duration(), from.duration(), from.optional(WireReader::duration))),
+                in.list(from ->
+                        new Claim(from.text(), from.duration(), from.duration(), from.optional(WireReader::duration))),
                 in.map(WireReader::uuid, WireReader::positions),
                 in.list(WireReader::text));
     }

@@ -68,7 +68,8 @@ final class Healer implements Chore {
         for (var each : declared)
             for (var start : each.starts())
                 if (each.heals()) exchanges.add(new Source(start.exchange(), each.name()).again());
-        var key = HexFormat.of().toHexDigits(UUID.nameUUIDFromBytes(instance.getBytes(UTF_8)).getLeastSignificantBits());
+        var key = HexFormat.of()
+                .toHexDigits(UUID.nameUUIDFromBytes(instance.getBytes(UTF_8)).getLeastSignificantBits());
         this.mailbox = new Mailbox(watermarks.broker(), exchanges, key, environment);
     }
 
@@ -138,7 +139,9 @@ final class Healer implements Chore {
         if (isOpen) send(queues.stream().flatMap(each -> each.asks().stream()).toList());
         boolean isRefused = mailbox.refusal() != null;
         parts.known().refused(isRefused);
-        boolean isUrgent = (!isOpen && !mailbox.exchanges().isEmpty() && watermarks.broker().takesMessages())
+        boolean isUrgent = (!isOpen
+                        && !mailbox.exchanges().isEmpty()
+                        && watermarks.broker().takesMessages())
                 || queues.stream().anyMatch(each -> each.awaitsAnswers(clock.now()));
         roundAt = environment.nanoTime() + (isUrgent && !isRefused ? SOON : EVERY).toNanos();
     }
@@ -152,7 +155,8 @@ final class Healer implements Chore {
         var routing = watermarks.broker().admin().routing();
         var progress = new ArrayList<Progress>();
         for (var each : queues)
-            progress.add(each.progress(own.getOrDefault(each.queue.name(), Watermarks.Own.UNKNOWN), measuredAt, routing));
+            progress.add(
+                    each.progress(own.getOrDefault(each.queue.name(), Watermarks.Own.UNKNOWN), measuredAt, routing));
         var store = parts.store().cursors().report(instance, progress);
         hasReported = true;
         clock.isNow(store.now());

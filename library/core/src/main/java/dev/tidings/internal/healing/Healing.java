@@ -99,8 +99,14 @@ public final class Healing {
                 instance.name(),
                 queues,
                 new Watermarks(broker, around.consumers(), around.changes()::isSettled, environment),
-                new Parts(around.store(), around.inbox(), around.known(), instance.published()::hasRandomIds, this::healed));
-        var ofArchive = new Inquiry.Parts(around.store().archive(), around.archive().settings(), instance.types());
+                new Parts(
+                        around.store(),
+                        around.inbox(),
+                        around.known(),
+                        instance.published()::hasRandomIds,
+                        this::healed));
+        var ofArchive =
+                new Inquiry.Parts(around.store().archive(), around.archive().settings(), instance.types());
         this.answerer = instance.heals() ? new Answerer(around.archive(), ofArchive, broker, environment) : null;
     }
 

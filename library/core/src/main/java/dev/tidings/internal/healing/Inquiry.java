@@ -61,7 +61,8 @@ final class Inquiry {
      * @param history the types of which it also gets the events from before its start
      * @param highest the highest position from which it has ever asked
      */
-    private record Debt(Ask.Claim claim, Instant since, Instant eventsSince, Set<String> history, Instant from, Instant highest) {}
+    private record Debt(
+            Ask.Claim claim, Instant since, Instant eventsSince, Set<String> history, Instant from, Instant highest) {}
 
     Inquiry(Ask ask, View view, Instant askedAt, Parts parts) {
         this.ask = ask;
@@ -69,14 +70,16 @@ final class Inquiry {
         this.askedAt = askedAt;
         this.parts = parts;
         this.asked = ask.positions().getOrDefault(view.id(), Map.of());
-        this.types = view.types().stream().filter(each -> each.isOf(ask.source())).toList();
+        this.types =
+                view.types().stream().filter(each -> each.isOf(ask.source())).toList();
     }
 
     Answer answer(Instant now) {
         var reached = new TreeMap<>(asked);
         reached.values().removeIf(now::isBefore);
         var highest = parts.records().note(ask.source(), reached);
-        for (var claim : ask.claims()) debts.add(debtOf(claim, highest.getOrDefault(claim.pattern(), Instant.EPOCH), now));
+        for (var claim : ask.claims())
+            debts.add(debtOf(claim, highest.getOrDefault(claim.pattern(), Instant.EPOCH), now));
         var from = new TreeMap<String, Instant>();
         for (var each : debts) from.put(each.claim().pattern(), each.from());
         var rows = new ArrayList<Row>();
@@ -126,7 +129,9 @@ final class Inquiry {
         if (!row.key().position().isAfter(debt.from()) || !matches(debt, row)) return false;
         return row.createdAt().isAfter(debt.since())
                 || row.key().lane() <= Key.UNROUTED
-                || (isEvent(row) && (row.createdAt().isAfter(debt.eventsSince()) || debt.history().contains(row.message().type())));
+                || (isEvent(row)
+                        && (row.createdAt().isAfter(debt.eventsSince())
+                                || debt.history().contains(row.message().type())));
     }
 
     private boolean isOwed(Row row) {

@@ -80,16 +80,19 @@ final class QueueHealer {
         var seen = Watermarks.others(store, queue.name(), own, !hasLooked);
         // A consumer that changes its prefetch counts twice for a moment.
         var others = seen == Others.SOME && hasLooked && !suspectsOthers ? Others.UNKNOWN : seen;
-        var sight = new StartRules.Sight(isCreated, others, !hasLooked, parts.hasRandomIds().test(queue.name()));
+        var sight = new StartRules.Sight(
+                isCreated, others, !hasLooked, parts.hasRandomIds().test(queue.name()));
         var next = new StartRules(queue, store, builtAt, sight).next();
         if (!write(next)) return false;
-        if (before != null && !Objects.equals(before.past().vanishedAt(), next.past().vanishedAt()))
+        if (before != null
+                && !Objects.equals(before.past().vanishedAt(), next.past().vanishedAt()))
             log.warn(
                     "the broker has lost a queue, queue={}; {}",
                     queue.name(),
                     queue.heals()
                             ? "healing brings its messages back, except those of publishers without Tidings' store"
-                            : "its waiting messages are gone, because " + queue.role().whyNot());
+                            : "its waiting messages are gone, because "
+                                    + queue.role().whyNot());
         suspectsOthers = seen == Others.SOME;
         hasLooked = true;
         watermark = Watermarks.ofAll(store, queue.name(), own);
@@ -102,7 +105,8 @@ final class QueueHealer {
         var askers = new TreeMap<String, String>();
         for (var report : store.reports())
             for (var each : report.queues())
-                if (each.queue().equals(queue.name()) && report.at().plusSeconds(25).isAfter(store.now()))
+                if (each.queue().equals(queue.name())
+                        && report.at().plusSeconds(25).isAfter(store.now()))
                     for (var name : each.asks())
                         askers.merge(name, report.instance(), BinaryOperator.minBy(Comparator.naturalOrder()));
         askers.values().removeIf(each -> !each.equals(instance));
@@ -149,7 +153,8 @@ final class QueueHealer {
                 .filter(each -> each.exchange().equals(exchange))
                 .map(each -> new Ask.Claim(
                         each.pattern(),
-                        Duration.between(requireNonNull(each.since()), now), Duration.between(requireNonNullElse(each.eventsSince(), each.since()), now),
+                        Duration.between(requireNonNull(each.since()), now),
+                        Duration.between(requireNonNullElse(each.eventsSince(), each.since()), now),
                         each.historyAfter() == null ? null : Duration.between(each.historyAfter(), now)))
                 .toList();
         var positions = new TreeMap<UUID, Map<String, Instant>>();
@@ -186,7 +191,8 @@ final class QueueHealer {
         step.finish(next);
         boolean mayFetch = watermark != null && at.isAfter(state.consent().at().plus(AFTER_CONSENT));
         var wanted = mayFetch ? step.lackingBefore(requireNonNull(watermark)) : List.<String>of();
-        if (!wanted.isEmpty() || step.continues()) due.put(List.of(archive, exchange), ask(next, exchange, archive, wanted));
+        if (!wanted.isEmpty() || step.continues())
+            due.put(List.of(archive, exchange), ask(next, exchange, archive, wanted));
     }
 
     /** Returns the asks that follow answers. Those for bodies wait until the stored messages have drained. */
@@ -194,7 +200,8 @@ final class QueueHealer {
         if (stored == null) due.clear();
         if (due.isEmpty()) return List.of();
         if (watermark == null) due.values().removeIf(each -> !each.wanted().isEmpty());
-        boolean wantsBodies = due.values().stream().anyMatch(each -> !each.wanted().isEmpty());
+        boolean wantsBodies =
+                due.values().stream().anyMatch(each -> !each.wanted().isEmpty());
         boolean isFull = wantsBodies && parts.store().followers().fetchedBacklog(queue.name(), BACKLOG) >= BACKLOG;
         var state = requireNonNull(stored).state();
         var ready = due.values().stream()

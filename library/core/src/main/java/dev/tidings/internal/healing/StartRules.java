@@ -63,15 +63,19 @@ record StartRules(HealedQueue queue, Snapshot store, Instant builtAt, Sight sigh
         for (var declared : queue.starts()) {
             var known = starts.get(declared.name());
             if (known != null && !(known.isUnbound() && sight.isStarting())) continue;
-            next = next.withStarts(starts.values().stream().filter(each -> !each.equals(known)).toList());
+            next = next.withStarts(
+                    starts.values().stream().filter(each -> !each.equals(known)).toList());
             var former = formerOf(declared);
             starts.put(
                     declared.name(),
-                    former == null ? added(declared, state) : inherited(requireNonNull(former.startOf(declared.name()))));
+                    former == null
+                            ? added(declared, state)
+                            : inherited(requireNonNull(former.startOf(declared.name()))));
             if (former != null) next = withCursorsOf(former, declared, next);
         }
         boolean mustWait = !allHeal() || isSharedWithProgram(state);
-        starts.replaceAll((name, start) -> start.isUnbound() ? start : mustWait ? start.from(null, null) : begun(start, state));
+        starts.replaceAll(
+                (name, start) -> start.isUnbound() ? start : mustWait ? start.from(null, null) : begun(start, state));
         return next.withStarts(List.copyOf(starts.values()));
     }
 
@@ -146,7 +150,10 @@ record StartRules(HealedQueue queue, Snapshot store, Instant builtAt, Sight sigh
                         .filter(other -> other.isUnbound()
                                 || (state.queue().equals(queue.name())
                                         ? other.since() != null
-                                        : state.past().recordedAt().plus(FIRST_START).isBefore(store.now()))))
+                                        : state.past()
+                                                .recordedAt()
+                                                .plus(FIRST_START)
+                                                .isBefore(store.now()))))
                 .anyMatch(start::overlaps);
         return isKnown || start.exchange().isEmpty() || !queue.formerly().isEmpty() ? null : after;
     }
@@ -155,14 +162,22 @@ record StartRules(HealedQueue queue, Snapshot store, Instant builtAt, Sight sigh
         for (var name : new TreeSet<>(queue.formerly())) {
             var former = store.of(name);
             var start = former == null ? null : former.state().startOf(declared.name());
-            if (former != null && start != null && start.since() != null && !start.exchange().isEmpty())
-                return former.state();
+            if (former != null
+                    && start != null
+                    && start.since() != null
+                    && !start.exchange().isEmpty()) return former.state();
         }
         return null;
     }
 
     private static Start inherited(Start former) {
-        return new Start(former.exchange(), former.pattern(), former.since(), former.eventsSince(), former.historyAfter(), false);
+        return new Start(
+                former.exchange(),
+                former.pattern(),
+                former.since(),
+                former.eventsSince(),
+                former.historyAfter(),
+                false);
     }
 
     private static QueueCursors withCursorsOf(QueueCursors former, Start start, QueueCursors heir) {

@@ -64,7 +64,8 @@ final class Step {
         this.at = at;
         this.parts = parts;
         this.queue = state.queue();
-        this.before = state.cursorInto(answer.origin().archive(), answer.source().exchange());
+        this.before =
+                state.cursorInto(answer.origin().archive(), answer.source().exchange());
         this.offset = Duration.between(at, answer.origin().now());
     }
 
@@ -81,11 +82,16 @@ final class Step {
         var positions = new TreeMap<>(before == null ? Map.<String, Instant>of() : before.positions());
         answer.listing()
                 .from()
-                .forEach((pattern, from) -> positions.put(pattern, waitsForPerson || from.isAfter(reached) ? from : reached));
+                .forEach((pattern, from) ->
+                        positions.put(pattern, waitsForPerson || from.isAfter(reached) ? from : reached));
         boolean isBehind = !lacking.isEmpty() || answer.listing().hasMore();
         var heard = new Cursor.Heard(at, offset.toMillis(), own(answer.origin().begins()), isBehind, repeats, gap());
         return new Cursor(
-                answer.source().exchange(), answer.origin().archive(), answer.origin().publishers(), positions, heard);
+                answer.source().exchange(),
+                answer.origin().archive(),
+                answer.origin().publishers(),
+                positions,
+                heard);
     }
 
     private Instant own(Instant ofPublisher) {
@@ -101,7 +107,8 @@ final class Step {
         if (entries.isEmpty()) return List.of();
         var inbox = parts.inbox();
         return inbox.look(entries.stream()
-                .map(each -> Inbox.Sought.of(keyOf(each, inbox.consumerOf(queue, each.message().type()))))
+                .map(each -> Inbox.Sought.of(
+                        keyOf(each, inbox.consumerOf(queue, each.message().type()))))
                 .toList());
     }
 
@@ -135,7 +142,8 @@ final class Step {
         if (repeats > 0) return repeats + answer.past().passedBeyond();
         // The backup's retries may have succeeded since. A cursor without a position is new, and has not gone back.
         if (!isLong || answer.asked().isEmpty()) return 0;
-        long retries = parts.store().retries().status(UnhandledFilter.ALL.queue(queue)).waiting();
+        long retries =
+                parts.store().retries().status(UnhandledFilter.ALL.queue(queue)).waiting();
         return retries == 0 ? 0 : retries + answer.past().passedBeyond();
     }
 
@@ -177,7 +185,9 @@ final class Step {
             var entry = answer.later().get(i);
             var line = entry.line();
             var result = results.get(i);
-            if (line != null && (result == DeduplicationResult.SEEN || (result == DeduplicationResult.WAITING && !line.isLinked())))
+            if (line != null
+                    && (result == DeduplicationResult.SEEN
+                            || (result == DeduplicationResult.WAITING && !line.isLinked())))
                 newest.merge(line.subject(), entry.createdAt(), BinaryOperator.maxBy(Comparator.naturalOrder()));
         }
         return newest;
@@ -186,7 +196,8 @@ final class Step {
     private IncomingMessage incoming(Answer.Entry entry, Answer.Body body) {
         var content = requireNonNullElse(body.content(), new Answer.Content("", "", Map.of(), new byte[0]));
         var headers = new HashMap<String, Object>(content.headers());
-        boolean runsAgain = entry.wasPassed() && (hasGoneBack() || state.consent().runsAgain());
+        boolean runsAgain =
+                entry.wasPassed() && (hasGoneBack() || state.consent().runsAgain());
         headers.put(FollowerRecords.FETCHED, runsAgain ? FollowerRecords.AGAIN : "first");
         var message = entry.message();
         var properties = new MessageProperties(
@@ -233,7 +244,8 @@ final class Step {
                     queue);
         if (stored > 0) parts.healed().accept(queue, stored);
         if (stored > 0 || hasBroughtHistory()) {
-            var passed = next.bound().filter(each -> each.archive().equals(answer.origin().archive()))
+            var passed = next.bound()
+                    .filter(each -> each.archive().equals(answer.origin().archive()))
                     .flatMap(each -> each.positions().values().stream())
                     .min(Comparator.naturalOrder());
             parts.store().followers().endShortWaits(queue, publishers, EventLink.stampOf(passed.orElseThrow()));

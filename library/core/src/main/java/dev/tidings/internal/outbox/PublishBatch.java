@@ -170,7 +170,7 @@ final class PublishBatch {
         switch (verdict.outcome()) {
             case PublishOutcome.Confirmed() -> confirmed(row);
             case PublishOutcome.Unroutable nowhere -> {
- if (row.pending().mustRoute()) failed(row, nowhere);
+                if (row.pending().mustRoute()) failed(row, nowhere);
                 else confirmed(row); // an event without subscribers
             }
             case PublishOutcome.Refused refused -> {

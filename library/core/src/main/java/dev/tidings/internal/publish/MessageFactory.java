@@ -118,7 +118,9 @@ public final class MessageFactory {
         if (work == null && cause == null && options.id() == null) return options;
         if (work == null) work = options.id() == null ? RunMark.RANDOM_ID : RunMark.CHOSEN_ID;
         return options.extension(
-                RunMark.EXTENSION, RunMark.of(cause, work, data, stable == null ? "" : stable.run()).text());
+                RunMark.EXTENSION,
+                RunMark.of(cause, work, data, stable == null ? "" : stable.run())
+                        .text());
     }
 
     /** Only a declared exchange is sure to exist. A misspelt one would hold up its subject in the outbox. */

@@ -97,7 +97,7 @@ public final class StableIds {
     public void begin(@Nullable Origin next) {
         origin = next;
         keepFirst(0);
-        }
+    }
 
     /** Lets the next inboxes compare the messages of this transaction with those of an earlier run. */
     public void mayRunAgain() {

@@ -79,13 +79,7 @@ public final class SagaEngine {
         this.contexts =
                 new SagaContexts(store, parts.unitOfWork().interception().propagation(), parts.source());
         this.waits = new VersionWaits.Parts(parts.waits(), parts.views(), parts.format(), parts.types(), contexts);
-        var working = new SagaProcess.Parts(
-                store,
-                parts.horizon(),
-                parts.format(),
-                clock,
-                parts.source(),
-                contexts);
+        var working = new SagaProcess.Parts(store, parts.horizon(), parts.format(), clock, parts.source(), contexts);
         for (var saga : definitions) add(SagaDefinition.of(saga), working, parts.environment());
         var waiting = sagas.values().stream()
                 .flatMap(versions -> versions.all().stream())
@@ -116,8 +110,7 @@ public final class SagaEngine {
     private <S extends Record> void add(SagaDefinition<S> saga, SagaProcess.Parts parts, Environment environment) {
         SagaRules.require(saga);
         var machine = new SagaMachine<>(saga, environment.random());
-        sagas.computeIfAbsent(
-                        saga.name(), name -> new SagaVersions(name, store, contexts))
+        sagas.computeIfAbsent(saga.name(), name -> new SagaVersions(name, store, contexts))
                 .add(new SagaProcess<>(saga, machine, new VersionWaits(saga, waits), waits.types(), parts));
     }
 
@@ -129,7 +122,8 @@ public final class SagaEngine {
     /** Returns the kind of one of these queues. */
     public QueueKind kindOf(String name, Deduplication usual) {
         var queue = requireNonNull(queues.get(name));
-        return new QueueKind(queue.subscription().isOnce() ? usual : new Receipts(name, usual, parts.memory()), queue.rules());
+        return new QueueKind(
+                queue.subscription().isOnce() ? usual : new Receipts(name, usual, parts.memory()), queue.rules());
     }
 
     /**

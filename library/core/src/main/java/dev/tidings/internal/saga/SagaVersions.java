@@ -52,7 +52,7 @@ final class SagaVersions {
         this.name = name;
         this.store = store;
         this.contexts = contexts;
-        }
+    }
 
     void add(SagaProcess<?> process) {
         if (versions.putIfAbsent(process.saga().version(), process) != null)
@@ -145,7 +145,7 @@ final class SagaVersions {
             throws Exception {
         if (newest.ownSubtypes().skips(message)) return;
         var id = StableIds.Origin.ofMessage("saga " + name, message)
-                        .idOf(List.of(String.valueOf(start.key().apply(message.data()))));
+                .idOf(List.of(String.valueOf(start.key().apply(message.data()))));
         if (!newest.ownSubtypes().marking(() -> newest.begin(id, start, message, tx))) {
             newest.waits().requireSameScope(String.valueOf(start.key().apply(message.data())), message, tx);
             logging.execute(() -> log.info("duplicate skipped, {}; its {} began before", message, newest.saga()));

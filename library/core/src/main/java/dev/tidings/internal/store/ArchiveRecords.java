@@ -108,7 +108,8 @@ public interface ArchiveRecords {
             String routingKey,
             boolean mustRoute,
             Identity message,
-            int bytes, @Nullable Line line) {}
+            int bytes,
+            @Nullable Line line) {}
 
     /** The subject of a message, and whether a link tells its order. */
     record Line(String subject, boolean isLinked) {}

@@ -28,7 +28,8 @@ public record QueueIdentity(@Nullable Set<String> formerly, Set<Origin> origins,
     QueueIdentity and(QueueIdentity other) {
         var former =
                 formerly == null ? other.formerly : other.formerly == null ? formerly : union(formerly, other.formerly);
-        return new QueueIdentity(former, union(origins, other.origins), isShared || other.isShared, heals && other.heals);
+        return new QueueIdentity(
+                former, union(origins, other.origins), isShared || other.isShared, heals && other.heals);
     }
 
     private static <T> Set<T> union(Set<T> some, Set<T> others) {

@@ -133,7 +133,9 @@ public final class Lookout {
                     BINDING_LEFT,
                     QUEUE_SHARED,
                     RISKY_SETUP,
-                    POOL_HELD, SINK_FAILS, HEALING_REFUSED -> work.changes().get().stream().filter(kind::is);
+                    POOL_HELD,
+                    SINK_FAILS,
+                    HEALING_REFUSED -> work.changes().get().stream().filter(kind::is);
             case BROKER_REFUSES ->
                 broker.conditions().stream()
                         .map(each -> kind.at(each.about(), 1, each.reason() + ". " + each.remedy()));

@@ -68,6 +68,7 @@ class RunMarkTest {
 
         basket.items.add("one more");
 
-        assertThat(RunMark.of("cause", RunMark.RANDOM_ID, new Wrapped(basket), "")).isNotEqualTo(before);
+        assertThat(RunMark.of("cause", RunMark.RANDOM_ID, new Wrapped(basket), ""))
+                .isNotEqualTo(before);
     }
 }

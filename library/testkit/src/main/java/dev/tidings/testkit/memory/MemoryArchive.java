@@ -49,7 +49,10 @@ final class MemoryArchive implements ArchiveRecords {
 
         List<String> type() {
             var exchange = message.exchange();
-            return List.of(exchange, exchange.isEmpty() ? message.routingKey() : "", row.message().type());
+            return List.of(
+                    exchange,
+                    exchange.isEmpty() ? message.routingKey() : "",
+                    row.message().type());
         }
     }
 
@@ -58,23 +61,29 @@ final class MemoryArchive implements ArchiveRecords {
         return database.<@Nullable View>guarded(() -> {
             settings = given;
             publishers.add(source.toString());
-            if (id == null) id = UUID.nameUUIDFromBytes(source.toString().concat(instance.substring(instance.lastIndexOf('/') + 1)).getBytes(UTF_8));
+            if (id == null)
+                id = UUID.nameUUIDFromBytes(source.toString()
+                        .concat(instance.substring(instance.lastIndexOf('/') + 1))
+                        .getBytes(UTF_8));
             if (lanes.living().keySet().stream().anyMatch(other -> other.compareTo(instance) < 0)) return null;
             upkeep();
             var now = database.now().truncatedTo(ChronoUnit.MICROS);
             var until = now.minus(SETTLES);
             var sealed = types.values().stream().filter(each -> !each.first().isAfter(until));
-            return new View(id, List.copyOf(publishers), now, until, sealed.toList(), List.copyOf(readers.keySet()), false);
+            return new View(
+                    id, List.copyOf(publishers), now, until, sealed.toList(), List.copyOf(readers.keySet()), false);
         });
     }
 
     @Override
     public boolean upkeep() {
         database.change(() -> {
-            var old = messages.headMap(database.now().minus(settings.retention()).truncatedTo(ChronoUnit.HOURS), true);
+            var old =
+                    messages.headMap(database.now().minus(settings.retention()).truncatedTo(ChronoUnit.HOURS), true);
             old.forEach((position, gone) -> types.computeIfPresent(
                     gone.type(),
-                    (key, type) -> new History(type.exchange(), type.queue(), type.type(), type.first(), position, false)));
+                    (key, type) ->
+                            new History(type.exchange(), type.queue(), type.type(), type.first(), position, false)));
             old.clear();
         });
         return false;
@@ -103,7 +112,8 @@ final class MemoryArchive implements ArchiveRecords {
                 requireNonNullElse(properties.timestamp(), createdAt));
         var link = EventLink.in(properties);
         var row = new Row(
-                new Key(last, 0, 0), link == null ? createdAt : link.own().time(),
+                new Key(last, 0, 0),
+                link == null ? createdAt : link.own().time(),
                 message.routingKey(),
                 pending.mustRoute(),
                 identity,
@@ -112,7 +122,8 @@ final class MemoryArchive implements ArchiveRecords {
         var archived = new Archived(row, message);
         messages.put(last, archived);
         if (!message.exchange().isEmpty() || pending.mustRoute())
-            types.computeIfAbsent(archived.type(), key -> new History(key.get(0), key.get(1), key.get(2), last, null, false));
+            types.computeIfAbsent(
+                    archived.type(), key -> new History(key.get(0), key.get(1), key.get(2), last, null, false));
     }
 
     @Override
@@ -133,9 +144,12 @@ final class MemoryArchive implements ArchiveRecords {
                     .toList();
             var own = page.stream()
                     .filter(each -> each.message().exchange().equals(source.exchange())
-                            && (!source.exchange().isEmpty() || each.row().routingKey().equals(source.queue())))
+                            && (!source.exchange().isEmpty()
+                                    || each.row().routingKey().equals(source.queue())))
                     .map(Archived::row);
-            return new Page(own.toList(), page.size() < PAGE ? until : page.getLast().row().key().position());
+            return new Page(
+                    own.toList(),
+                    page.size() < PAGE ? until : page.getLast().row().key().position());
         });
     }
 

@@ -56,7 +56,9 @@ final class MemoryClient implements Broker {
             new Turns(),
             LocalDelivery.NEVER,
             DeclaredTypes.IGNORED,
-            HostedService.Host.INDIFFERENT, new PlainSideChannel(this), new CreatedQueues());
+            HostedService.Host.INDIFFERENT,
+            new PlainSideChannel(this),
+            new CreatedQueues());
     /**
      * Not from {@code Executors}: they register their executors with a cleaner, whose lock all simulations in a JVM
      * share.
@@ -274,7 +276,8 @@ final class MemoryClient implements Broker {
         synchronized (broker) {
             if (!isUp()) return;
             declared.forEach((topology, done) -> {
-                for (var queue : topology.queues()) if (!broker.isDeclared(queue)) admin.created().add(queue);
+                for (var queue : topology.queues())
+                    if (!broker.isDeclared(queue)) admin.created().add(queue);
                 broker.declare(topology);
                 done.complete(null);
             });

@@ -63,7 +63,9 @@ final class MemoryFollowers implements FollowerRecords {
                 else if (row != null && parked != null) row.failed(parked, database.now());
                 else if (row != null) row.dueAt(database.now());
             }
-            for (var each : messages) if (each.follower().message().blocks()) afterFetch(each.follower().message());
+            for (var each : messages)
+                if (each.follower().message().blocks())
+                    afterFetch(each.follower().message());
         });
     }
 
@@ -82,7 +84,8 @@ final class MemoryFollowers implements FollowerRecords {
     public int fetchedBacklog(String queue, int limit) {
         return database.guarded(() -> {
             var fetched = rowsOf(queue)
-                    .filter(row -> row.failure == null && row.message.incoming().properties().text(FETCHED) != null)
+                    .filter(row -> row.failure == null
+                            && row.message.incoming().properties().text(FETCHED) != null)
                     .toList();
             boolean canRun = fetched.stream().anyMatch(row -> row.state == MemoryUnhandledRow.State.RETRY);
             return canRun ? Math.min(limit, fetched.size()) : 0;
@@ -100,13 +103,17 @@ final class MemoryFollowers implements FollowerRecords {
 
     @Override
     public void endShortWaits(String queue, Collection<String> publishers, long stamp) {
-        database.change(() -> endWaits(queue, row -> requireNonNull(row.waitsUntil).isBefore(row.cameAt.plusSeconds(60))
-                && publishers.contains(row.message.place().publisher())
-                && row.message.place().stamp() < stamp));
+        database.change(() -> endWaits(
+                queue,
+                row -> requireNonNull(row.waitsUntil).isBefore(row.cameAt.plusSeconds(60))
+                        && publishers.contains(row.message.place().publisher())
+                        && row.message.place().stamp() < stamp));
     }
 
     private int endWaits(String queue, Predicate<MemoryUnhandledRow> which) {
-        var ended = rowsOf(queue).filter(row -> row.waitsUntil != null && which.test(row)).toList();
+        var ended = rowsOf(queue)
+                .filter(row -> row.waitsUntil != null && which.test(row))
+                .toList();
         for (var row : ended) row.waitsUntil = null;
         for (var row : ended) unhandled.next(queue, requireNonNull(row.message.subject()));
         return ended.size();
@@ -159,7 +166,7 @@ final class MemoryFollowers implements FollowerRecords {
                     .map(Holder::since)
                     .reduce(now.minus(brokerBehind), (one, other) -> one.isBefore(other) ? one : other);
             return endWaits(queue, row -> requireNonNull(row.waitsUntil).isBefore(passed));
-});
+        });
     }
 
     @Override

@@ -109,14 +109,16 @@ final class MemoryInbox implements Inbox {
         return database.guarded(() -> marked.entrySet().stream()
                 .filter(each -> each.getKey().consumer().equals(consumer)
                         && origins.stream().anyMatch(each.getValue()::startsWith))
-                .map(each -> new Marked(each.getKey().source().toString(), each.getKey().id(), each.getValue()))
+                .map(each -> new Marked(
+                        each.getKey().source().toString(), each.getKey().id(), each.getValue()))
                 .toList());
     }
 
     @Override
     public boolean hasNamedRuns(String consumer) {
         return database.guarded(() -> marked.entrySet().stream()
-                .anyMatch(each -> each.getKey().consumer().equals(consumer) && each.getValue().length() > RunMark.LENGTH));
+                .anyMatch(each -> each.getKey().consumer().equals(consumer)
+                        && each.getValue().length() > RunMark.LENGTH));
     }
 
     @Override

@@ -264,7 +264,8 @@ final class MemorySagas extends SagasOneByOne implements Sagas {
 
     @Override
     public Due due(Collection<Definition> definitions, int limit) {
-        var free = definitions.stream().filter(each -> !isHeld.test(each.name())).toList();
+        var free =
+                definitions.stream().filter(each -> !isHeld.test(each.name())).toList();
         database.lock();
         try {
             var now = database.now();

@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "archive",
-        description = "Deletes personal data from the archive of sent messages, and settles changes that a publisher has lost.",
+        description =
+                "Deletes personal data from the archive of sent messages, and settles changes that a publisher has lost.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "blank | settle")
 public final class ArchiveCommand {
@@ -34,8 +35,7 @@ public final class ArchiveCommand {
     public static CommandLine commandLine(Map<String, String> variables) {
         return new CommandLine(new ArchiveCommand())
                 .addSubcommand(new Blank(variables))
-                .addSubcommand(new Settle(variables))
-                ;
+                .addSubcommand(new Settle(variables));
     }
 
     /** A verb on all databases that the variables name. */
@@ -101,7 +101,7 @@ public final class ArchiveCommand {
             return databases.withAllServices(store, services -> {
                 long count = 0;
                 for (var service : services) count += Archive.blank(service, subject, store.who(), because);
-print("Deleted the bodies of " + Sentences.count(count, "message") + ".");
+                print("Deleted the bodies of " + Sentences.count(count, "message") + ".");
                 return count > 0 && store.leftOut().isEmpty() ? Exit.DONE : Exit.NOT_SO;
             });
         }

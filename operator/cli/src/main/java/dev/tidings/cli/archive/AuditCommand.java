@@ -1,6 +1,5 @@
 package dev.tidings.cli.archive;
 
-
 import dev.tidings.cli.access.Databases;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.text.AgeConverter;
@@ -96,7 +95,9 @@ public final class AuditCommand implements Callable<Integer> {
 
     private boolean catchesUp(Services services, Duration within) throws SQLException, InterruptedException {
         long began = System.nanoTime();
-        for (var waited = Duration.ZERO; waited.compareTo(within) < 0; waited = Duration.ofNanos(System.nanoTime() - began)) {
+        for (var waited = Duration.ZERO;
+                waited.compareTo(within) < 0;
+                waited = Duration.ofNanos(System.nanoTime() - began)) {
             if (Audit.hasCaughtUp(services.all(), queues, waited)) return true;
             Thread.sleep(BETWEEN_LOOKS);
         }
@@ -104,11 +105,17 @@ public final class AuditCommand implements Callable<Integer> {
     }
 
     private void print(AuditReport report) {
-        report.archives().forEach((service, start) -> print("Archive of " + service + ": since " + QueueAudit.text(start)));
+        report.archives()
+                .forEach((service, start) -> print("Archive of " + service + ": since " + QueueAudit.text(start)));
         var table = new Table("SERVICE", "QUEUE", "STATE", "COMPLETE UNTIL", "MISSING");
         for (var each : report.queues()) {
             var until = each.completeUntil();
-            table.row(each.service(), each.queue(), each.state().word(), until == null ? "-" : QueueAudit.text(until), each.missing());
+            table.row(
+                    each.service(),
+                    each.queue(),
+                    each.state().word(),
+                    until == null ? "-" : QueueAudit.text(until),
+                    each.missing());
         }
         if (!report.queues().isEmpty()) print(System.lineSeparator() + table + System.lineSeparator());
         for (var each : report.queues()) {
@@ -123,8 +130,9 @@ public final class AuditCommand implements Callable<Integer> {
         for (var doubt : report.doubts()) print(Printable.of(doubt));
         print(report.verdict());
         if (report.hasUnsettled())
-            print("→ If the restored publisher has queues, let them heal first. Correct the changes that stay lost by hand. Then run: "
-                    + Tool.COMMAND + " archive settle --because TEXT");
+            print(
+                    "→ If the restored publisher has queues, let them heal first. Correct the changes that stay lost by hand. Then run: "
+                            + Tool.COMMAND + " archive settle --because TEXT");
     }
 
     private void name(String heading, List<LostChanges.Named> messages, long count) {

@@ -67,7 +67,7 @@ public final class RepairCommand implements Callable<Integer> {
                 try {
                     repair(new Repair(subscriberOf(queue, all.values()), queue));
                 } catch (CursorChange.Refusal e) {
-spec.commandLine().getErr().println(Printable.of(String.valueOf(e.getMessage())));
+                    spec.commandLine().getErr().println(Printable.of(String.valueOf(e.getMessage())));
                     exitCode = Exit.NOT_SO;
                 }
             }
@@ -82,7 +82,8 @@ spec.commandLine().getErr().println(Printable.of(String.valueOf(e.getMessage()))
         if (found.size() == 1) return found.getFirst();
         throw new CursorChange.Refusal(
                 found.isEmpty()
-                        ? "No service in these databases has the queue " + queue + ". " + Tool.COMMAND + " audit lists them."
+                        ? "No service in these databases has the queue " + queue + ". " + Tool.COMMAND
+                                + " audit lists them."
                         : "Several services have the queue " + queue + ". Choose one with --service: "
                                 + found.stream().map(Service::name).toList());
     }
@@ -90,7 +91,10 @@ spec.commandLine().getErr().println(Printable.of(String.valueOf(e.getMessage()))
     private void repair(Repair repair) throws SQLException {
         repair.plan().forEach(this::print);
         if (isConfirmed) repair.run(Store.operator(), because);
-        print(isConfirmed ? "Done. The queue fetches its messages when it runs." : "→ Nothing has changed. Add --yes to carry this out.");
+        print(
+                isConfirmed
+                        ? "Done. The queue fetches its messages when it runs."
+                        : "→ Nothing has changed. Add --yes to carry this out.");
     }
 
     private void print(String line) {

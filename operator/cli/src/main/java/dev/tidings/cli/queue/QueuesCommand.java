@@ -31,8 +31,7 @@ public final class QueuesCommand {
         return command.addSubcommand(new ListLeftovers(environment, publishers))
                 .addSubcommand(new UnbindQueue(environment, publishers))
                 .addSubcommand(new RemoveQueue(environment, publishers))
-                .addSubcommand(new ForgetQueue(environment, publishers))
-                ;
+                .addSubcommand(new ForgetQueue(environment, publishers));
     }
 
     static QueueAccess access(EnvironmentVariables environment, Store store) {

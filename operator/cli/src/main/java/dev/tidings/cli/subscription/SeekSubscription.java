@@ -34,7 +34,9 @@ final class SeekSubscription implements Callable<Integer> {
             description = "An age such as 3d, a time such as 2026-01-31T12:00:00Z, or now.")
     private String to = "";
 
-    @Option(names = "--again", description = "Also runs the handlers for the messages that they have handled since then.")
+    @Option(
+            names = "--again",
+            description = "Also runs the handlers for the messages that they have handled since then.")
     private boolean again;
 
     @Option(names = "--because", paramLabel = "TEXT", description = "Reason, for the audit trail.")

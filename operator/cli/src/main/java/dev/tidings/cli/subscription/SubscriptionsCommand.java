@@ -30,6 +30,6 @@ public final class SubscriptionsCommand {
                 .addSubcommand(new ListSubscriptions(new Store(environment)))
                 .addSubcommand(new PauseSubscription(new Store(environment)))
                 .addSubcommand(new ResumeSubscription(new Store(environment)))
-.addSubcommand(new SeekSubscription(new Store(environment)));
+                .addSubcommand(new SeekSubscription(new Store(environment)));
     }
 }

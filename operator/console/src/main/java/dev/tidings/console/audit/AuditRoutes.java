@@ -64,8 +64,13 @@ public final class AuditRoutes {
                 Role.OPERATOR,
                 call -> call.done(PAGE, "Settled " + Sentences.count(settle(call), "message") + "."));
         routes.action(
-                REPAIR + "/start", Role.OPERATOR, call -> call.done(PAGE, change(call, false, true).getFirst()));
-        routes.action(SEEK + "/start", Role.OPERATOR, call -> call.done(PAGE, change(call, true, true).getFirst()));
+                REPAIR + "/start",
+                Role.OPERATOR,
+                call -> call.done(PAGE, change(call, false, true).getFirst()));
+        routes.action(
+                SEEK + "/start",
+                Role.OPERATOR,
+                call -> call.done(PAGE, change(call, true, true).getFirst()));
     }
 
     private void addApi(Routes routes) {

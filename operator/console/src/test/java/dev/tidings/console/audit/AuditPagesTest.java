@@ -24,7 +24,8 @@ class AuditPagesTest {
         await().until(() ->
                 !operator.page("./").select("[data-code=messages-missing]").isEmpty());
 
-        var plan = operator.page(operator.page("audit").expectFirst("tbody .primary").attr("href"));
+        var plan = operator.page(
+                operator.page("audit").expectFirst("tbody .primary").attr("href"));
         assertThat(plan.select("#plan").text()).contains(RECEIPTS + " handles 3 messages again.");
         assertThat(sent).isEmpty();
         operator.submit(plan.expectFirst("#start-form"), "why", "restored").ok();
@@ -33,7 +34,8 @@ class AuditPagesTest {
         await().until(() -> operator.json("api/v1/archive/audit").path("proven").asBoolean());
         assertThat(console.database().strings("select concat_ws(', ', who, what, why) from emails.operator_audit"))
                 .containsExactly("operator, repair, restored");
-        assertThat(console.database().count("select sum(missing) from emails.queue_cursor")).isZero();
+        assertThat(console.database().count("select sum(missing) from emails.queue_cursor"))
+                .isZero();
     }
 
     @Test
@@ -50,7 +52,9 @@ class AuditPagesTest {
         assertThat(console.reader().postJson("api/v1/archive/repair", REPAIR).status())
                 .isEqualTo(403);
         assertThat(viewer.postJson("api/v1/archive/seek", REPAIR).status()).isEqualTo(403);
-        assertThat(viewer.page("audit/seek?to=1d&service=" + EMAILS + "&queue=" + RECEIPTS).select("#start-form")).isEmpty();
+        assertThat(viewer.page("audit/seek?to=1d&service=" + EMAILS + "&queue=" + RECEIPTS)
+                        .select("#start-form"))
+                .isEmpty();
     }
 
     @Test
@@ -100,5 +104,4 @@ class AuditPagesTest {
 
         await().until(() -> operator.page("audit").text().contains("settled by a person"));
     }
-
 }

@@ -29,8 +29,7 @@ public final class RestoredShop {
         console.addService(EMAILS);
         console.run(
                 EMAILS,
-                service -> service
-                        .subscribe(Subscription.of(RECEIPTS)
+                service -> service.subscribe(Subscription.of(RECEIPTS)
                                 .on(
                                         Confirmed.class,
                                         (message, tx) -> sent.add(message.data().order())))

@@ -46,5 +46,4 @@ class LeftoverPagesTest {
         assertThat(console.database().strings("select what from orders.operator_audit order by id"))
                 .containsExactly("queues remove", "queues unbind");
     }
-
 }

@@ -79,7 +79,13 @@ public final class Archive {
     private final Instant since;
 
     /** A message without its body. */
-    record Message(Route route, String source, String id, String type, @Nullable String subject, Times times) {}
+    record Message(
+            Route route,
+            String source,
+            String id,
+            String type,
+            @Nullable String subject,
+            Times times) {}
 
     record Route(String exchange, String key) {}
 

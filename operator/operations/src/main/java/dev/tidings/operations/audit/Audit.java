@@ -22,8 +22,7 @@ public final class Audit {
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(35);
 
     private static final String REFUSED = """
-        select from {schema}.instance_trouble where expires_at > now() and '%s' = any(codes)"""
-            .formatted(TroubleKind.HEALING_REFUSED.code());
+        select from {schema}.instance_trouble where expires_at > now() and '%s' = any(codes)""".formatted(TroubleKind.HEALING_REFUSED.code());
 
     private Audit() {}
 
@@ -37,13 +36,16 @@ public final class Audit {
         var archives = new ArrayList<Archive>();
         var begins = new TreeMap<String, Instant>();
         var doubts = new ArrayList<String>();
-        for (var each : services.unreadable()) doubts.add("This role cannot read " + each + ", so its queues are not audited.");
+        for (var each : services.unreadable())
+            doubts.add("This role cannot read " + each + ", so its queues are not audited.");
         for (var service : services.values()) {
             Archive.of(service).ifPresent(archives::add);
             if (!Archive.mayRead(service, "queue_cursor"))
-                doubts.add("The service " + service.name() + " has the tables of an earlier release, or this role cannot read them.");
+                doubts.add("The service " + service.name()
+                        + " has the tables of an earlier release, or this role cannot read them.");
             else if (!service.query(REFUSED, row -> true).isEmpty())
-                doubts.add("The broker does not let " + service.name() + " heal. " + Tool.COMMAND + " doctor names the rights.");
+                doubts.add("The broker does not let " + service.name() + " heal. " + Tool.COMMAND
+                        + " doctor names the rights.");
         }
         for (var each : archives) begins.put(each.service().name(), each.begins());
         var audited = new ArrayList<QueueAudit>();
@@ -58,12 +60,14 @@ public final class Audit {
      *
      * @param ago how long ago that moment was
      */
-    public static boolean hasCaughtUp(Answers<Service> services, List<String> queues, Duration ago) throws SQLException {
+    public static boolean hasCaughtUp(Answers<Service> services, List<String> queues, Duration ago)
+            throws SQLException {
         for (var each : subscribersOf(services, queues)) {
             if (!each.isRunning() || !each.state().heals() || isPaused(each)) continue;
             var heard = each.state().bound().filter(each::hears).toList();
             if (heard.isEmpty() && ago.compareTo(FIRST_ANSWER) < 0) return false;
-            if (heard.stream().anyMatch(cursor -> cursor.completeUntil().plus(ago).isBefore(each.now()))) return false;
+            if (heard.stream()
+                    .anyMatch(cursor -> cursor.completeUntil().plus(ago).isBefore(each.now()))) return false;
         }
         return true;
     }

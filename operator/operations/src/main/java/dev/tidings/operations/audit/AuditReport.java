@@ -32,7 +32,9 @@ public record AuditReport(
     }
 
     public long differing() {
-        return queues.stream().mapToLong(each -> each.changes().differingCount()).sum();
+        return queues.stream()
+                .mapToLong(each -> each.changes().differingCount())
+                .sum();
     }
 
     public boolean hasLosses() {
@@ -69,7 +71,8 @@ public record AuditReport(
     private String losses() {
         long missing = missing();
         var losses = new ArrayList<String>();
-        if (missing > 0) losses.add(Sentences.count(missing, "message") + (missing == 1 ? " is" : " are") + " missing.");
+        if (missing > 0)
+            losses.add(Sentences.count(missing, "message") + (missing == 1 ? " is" : " are") + " missing.");
         if (lost() > 0)
             losses.add("Subscribers got " + Sentences.count(lost(), "message") + " that the publisher has lost.");
         if (differing() > 0)

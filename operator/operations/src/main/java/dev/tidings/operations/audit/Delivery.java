@@ -109,7 +109,13 @@ public record Delivery(
         if (starts.isEmpty() || (route.exchange().isEmpty() && !route.key().equals(state.queue()))) return null;
         var trace = subscriber
                 .service()
-                .query(TRACE, row -> Optional.ofNullable(row.getString(1)), state.queue(), message.source(), message.id(), message.times().own())
+                .query(
+                        TRACE,
+                        row -> Optional.ofNullable(row.getString(1)),
+                        state.queue(),
+                        message.source(),
+                        message.id(),
+                        message.times().own())
                 .getFirst();
         if (trace.isPresent()) return Fate.valueOf(trace.get());
         if (!state.heals()) return Fate.NOT_HEALED;
@@ -119,9 +125,8 @@ public record Delivery(
                     ? null
                     : Fate.UNDER_WAY;
         var sentAt = message.times().sent().minusMillis(cursor.heard().offsetMillis());
-        boolean isPassed = starts.stream()
-                .map(cursor::completeUntil)
-                .allMatch(until -> until != null && !until.isBefore(sentAt));
+        boolean isPassed =
+                starts.stream().map(cursor::completeUntil).allMatch(until -> until != null && !until.isBefore(sentAt));
         if (isPassed) return Fate.NOT_OWED;
         return cursor.heard().lacking() > 0 ? Fate.MISSING : Fate.UNDER_WAY;
     }

@@ -90,8 +90,8 @@ public final class LostChanges {
         var changes = new LostChanges(subscriber, archives);
         if (changes.publishers.isEmpty() || ReturnAddress.isQueue(subscriber.queue())) return changes;
         var service = subscriber.service();
-        for (var each : service.query(
-                SETTLED, row -> Map.entry(row.getString(1), Archive.timeIn(row, 2)), subscriber.queue()))
+        for (var each :
+                service.query(SETTLED, row -> Map.entry(row.getString(1), Archive.timeIn(row, 2)), subscriber.queue()))
             changes.settledUntil.put(each.getKey(), each.getValue());
         var begins = changes.publishers.values().stream()
                 .flatMap(List::stream)
@@ -155,7 +155,10 @@ public final class LostChanges {
     private Named named(Received message) throws SQLException {
         Service.Row<Named> read =
                 row -> new Named(message.source(), message.id(), message.time(), row.getString(1), row.getString(2));
-        return subscriber.service().query(DETAILS, read, subscriber.queue(), message.source(), message.id(), message.id()).stream()
+        return subscriber
+                .service()
+                .query(DETAILS, read, subscriber.queue(), message.source(), message.id(), message.id())
+                .stream()
                 .findFirst()
                 .orElse(new Named(message.source(), message.id(), message.time(), null, null));
     }

@@ -33,8 +33,9 @@ public record QueueAudit(
         List<String> remarks,
         LostChanges changes) {
 
-    private static final String WITHOUT_BODY = "select count(*) from {schema}.unhandled where state = 'DEAD' and queue = ? and reason = '"
-            + FollowerRecords.BODY_GONE + "'";
+    private static final String WITHOUT_BODY =
+            "select count(*) from {schema}.unhandled where state = 'DEAD' and queue = ? and reason = '"
+                    + FollowerRecords.BODY_GONE + "'";
 
     public enum State {
         RUNNING,
@@ -52,18 +53,23 @@ public record QueueAudit(
     static QueueAudit of(Subscriber subscriber, boolean isPaused, LostChanges changes) throws SQLException {
         var cursors = subscriber.state();
         var service = subscriber.service();
-        long withoutBody = service.query(WITHOUT_BODY, row -> row.getLong(1), subscriber.queue()).getFirst();
+        long withoutBody = service.query(WITHOUT_BODY, row -> row.getLong(1), subscriber.queue())
+                .getFirst();
         var remarks = remarksOn(subscriber);
         if (withoutBody > 0)
             remarks.add(Sentences.count(withoutBody, "lost message") + " without a body in the archive. See: "
                     + Tool.COMMAND + " dlq list --reason " + FollowerRecords.BODY_GONE);
         if (changes.settled() > 0)
-            remarks.add(Sentences.count(changes.settled(), "message") + " that their publisher has lost: settled by a person.");
+            remarks.add(Sentences.count(changes.settled(), "message")
+                    + " that their publisher has lost: settled by a person.");
         return new QueueAudit(
                 service.name(),
                 subscriber.queue(),
                 stateOf(subscriber, isPaused),
-                cursors.bound().map(Cursor::completeUntil).min(Comparator.naturalOrder()).orElse(null),
+                cursors.bound()
+                        .map(Cursor::completeUntil)
+                        .min(Comparator.naturalOrder())
+                        .orElse(null),
                 cursors.missing() + withoutBody,
                 remarks,
                 changes);
@@ -79,7 +85,8 @@ public record QueueAudit(
     private static List<String> remarksOn(Subscriber subscriber) {
         var state = subscriber.state();
         var remarks = new ArrayList<String>();
-        if (!state.heals()) remarks.add("It is not checked, because " + state.role().whyNot() + ".");
+        if (!state.heals())
+            remarks.add("It is not checked, because " + state.role().whyNot() + ".");
         else if (state.starts().stream().anyMatch(each -> each.since() == null && !each.isUnbound()))
             remarks.add("Healing begins when no other program reads the queue.");
         if (state.lacking() > 0)
@@ -97,7 +104,8 @@ public record QueueAudit(
         var publisher = String.join(", ", cursor.publishers());
         var remarks = Stream.<String>builder();
         if (subscriber.isRunning() && !subscriber.hears(cursor))
-            remarks.add(publisher + " has not answered since " + text(cursor.heard().at()) + ".");
+            remarks.add(
+                    publisher + " has not answered since " + text(cursor.heard().at()) + ".");
         var gap = cursor.heard().gap();
         if (gap != null)
             remarks.add("The archive of " + publisher + " has deleted the time from " + text(gap.from()) + " to "

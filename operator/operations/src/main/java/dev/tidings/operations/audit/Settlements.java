@@ -23,7 +23,11 @@ public final class Settlements {
                 if (service.name().equals(queue.service()) && queue.changed() > 0)
                     settled += service.act(new Action(who, "archive settle", "queue " + queue.queue(), why), bound -> {
                         for (var source : queue.changes().unsettled().keySet())
-                            bound.update(SETTLE, queue.queue(), source, queue.changes().at());
+                            bound.update(
+                                    SETTLE,
+                                    queue.queue(),
+                                    source,
+                                    queue.changes().at());
                         return queue.changed();
                     });
         return settled;

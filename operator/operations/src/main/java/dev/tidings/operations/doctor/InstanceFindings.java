@@ -98,9 +98,8 @@ final class InstanceFindings {
             case QUEUE_RENAMED -> new Words(true, "it seems to replace another queue", withOwnCommand(trouble));
             case QUEUE_LEFT -> new Words(true, "it is left over, and holds messages", withOwnCommand(trouble));
             case BINDING_LEFT -> new Words(true, "it has a binding without a handler", withOwnCommand(trouble));
-            case HEALING_REFUSED ->
- new Words(false, "the broker does not let it heal lost messages", trouble.reason());
-case RISKY_SETUP ->
+            case HEALING_REFUSED -> new Words(false, "the broker does not let it heal lost messages", trouble.reason());
+            case RISKY_SETUP ->
                 new Words(false, "its setup puts messages at risk: " + trouble.name(), trouble.reason());
             case BROKER_REFUSES ->
                 new Words(

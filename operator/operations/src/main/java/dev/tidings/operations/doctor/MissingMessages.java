@@ -44,7 +44,8 @@ record MissingMessages(Tables tables) implements Check {
                         TroubleKind.MESSAGES_MISSING,
                         queue,
                         "queue " + queue,
-                        "messages that it has lost, and that wait for a person: " + count, "See what a repair would do: " + Tool.COMMAND + " repair " + queue)
+                        "messages that it has lost, and that wait for a person: " + count,
+                        "See what a repair would do: " + Tool.COMMAND + " repair " + queue)
                 .saying("The queue " + queue + " has lost " + Sentences.count(count, "message") + ", as by a restore.");
     }
 }

@@ -76,7 +76,8 @@ final class SchemaChecks {
                     QUEUE_LEFT,
                     BINDING_LEFT,
                     RISKY_SETUP,
-                    HEALING_REFUSED, BROKER_REFUSES,
+                    HEALING_REFUSED,
+                    BROKER_REFUSES,
                     BROKER_BLOCKED,
                     BROKER_DISCONNECTED -> List.of(instances);
             // BrokerInspection asks the broker, and ServiceHealth asks the service.

@@ -19,8 +19,19 @@ final class SchemaTables implements Check {
     /** Services upgrade one at a time, so the doctor meets healthy ones with these tables. */
     private static final int OF_PREVIEW_6 = 32;
 
-    private static final Set<String> AFTER_PREVIEW_6 =
-            Set.of("outbox_subject", "outbox_link", "queue_start", "queue_turn", "queue_holder", "queue_passed", "archive_type", "archive_step", "archive_reader", "archive_erasure", "queue_cursor", "queue_progress");
+    private static final Set<String> AFTER_PREVIEW_6 = Set.of(
+            "outbox_subject",
+            "outbox_link",
+            "queue_start",
+            "queue_turn",
+            "queue_holder",
+            "queue_passed",
+            "archive_type",
+            "archive_step",
+            "archive_reader",
+            "archive_erasure",
+            "queue_cursor",
+            "queue_progress");
 
     private final StoreInspection store;
     private final List<String> there;

@@ -44,7 +44,8 @@ public abstract sealed class CursorChange permits Repair, Seek {
 
     /** Returns whether a service has the queue. */
     public static boolean knows(Service service, String queue) throws SQLException {
-        return Archive.mayRead(service, "queue_cursor") && service.store().cursors().read().of(queue) != null;
+        return Archive.mayRead(service, "queue_cursor")
+                && service.store().cursors().read().of(queue) != null;
     }
 
     /** Returns what {@link #run} would do, in sentences. */
@@ -66,8 +67,13 @@ public abstract sealed class CursorChange permits Repair, Seek {
             for (int writes = 0; writes < MOST_WRITES; writes++) {
                 var store = read(bound);
                 var next = apply(bound, stateIn(store), store.now());
-                var stored = new Stored(next, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE), next.holdsTimersUntil(store.now()));
-                if (!bound.store().cursors().write(stored, requireNonNull(store.of(queue)).revision(), store.server())) continue;
+                var stored = new Stored(
+                        next,
+                        ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE),
+                        next.holdsTimersUntil(store.now()));
+                if (!bound.store()
+                        .cursors()
+                        .write(stored, requireNonNull(store.of(queue)).revision(), store.server())) continue;
                 bound.update(END_PAUSE, queue, QueueCursors.RESTORED);
                 return 1;
             }
@@ -77,14 +83,15 @@ public abstract sealed class CursorChange permits Repair, Seek {
 
     private Snapshot read(Service from) throws SQLException {
         if (!knows(from, queue))
-            throw new Refusal("The service " + service.name() + " has no cursors of " + queue + ". Check the name and the"
-                    + " database. For a new queue, pause it, and start its service once.");
+            throw new Refusal("The service " + service.name() + " has no cursors of " + queue
+                    + ". Check the name and the" + " database. For a new queue, pause it, and start its service once.");
         return from.store().cursors().read();
     }
 
     private QueueCursors stateIn(Snapshot store) {
         var state = requireNonNull(store.of(queue)).state();
-        if (!state.heals()) throw new Refusal(queue + " does not heal, because " + state.role().whyNot() + ".");
+        if (!state.heals())
+            throw new Refusal(queue + " does not heal, because " + state.role().whyNot() + ".");
         return state;
     }
 }

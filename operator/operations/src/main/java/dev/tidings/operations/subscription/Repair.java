@@ -21,13 +21,16 @@ public final class Repair extends CursorChange {
         plan.add(
                 state.lacking() > 0
                         ? queue + " handles " + Sentences.count(state.lacking(), "message") + " again."
-                        : queue + " has not noticed a restore. If it does, it handles the lost messages again without a pause.");
+                        : queue
+                                + " has not noticed a restore. If it does, it handles the lost messages again without a pause.");
         plan.add("Its handlers repeat their calls to other systems, such as mails and payments.");
         if (state.past().hasRandomIds())
-            plan.add("A handler has published without stable ids, as from a list or with REQUIRES_NEW. Other services get such"
-                    + " messages twice.");
+            plan.add(
+                    "A handler has published without stable ids, as from a list or with REQUIRES_NEW. Other services get such"
+                            + " messages twice.");
         if (state.missing() > state.lacking())
-            plan.add("The archive has deleted a part of that time. The repair ends the trouble, and brings nothing from then.");
+            plan.add(
+                    "The archive has deleted a part of that time. The repair ends the trouble, and brings nothing from then.");
         return plan;
     }
 

@@ -78,22 +78,30 @@ public final class Seek extends CursorChange {
     List<String> plan(QueueCursors state, Instant now) throws SQLException {
         if (to == null)
             return List.of(
-                    queue + " gives up each message from before now that it lacks. Later events no longer wait for them.",
+                    queue
+                            + " gives up each message from before now that it lacks. Later events no longer wait for them.",
                     "Messages that wait on the broker or in its store are still handled.");
         requireSafe(state);
-        var plan = new ArrayList<>(List.of(queue + " gets the events since " + QueueAudit.text(to) + " that it has not handled."));
+        var plan = new ArrayList<>(
+                List.of(queue + " gets the events since " + QueueAudit.text(to) + " that it has not handled."));
         long handled = 0;
         for (var each : reachOf(state, to).entrySet()) {
             if (each.getValue().isAfter(to))
-                plan.add("The archive of " + each.getKey() + " begins only at " + QueueAudit.text(each.getValue()) + ".");
-            if (again) handled += service.query(COUNT_HANDLED, row -> row.getLong(1), argumentsOf(each)).getFirst();
+                plan.add("The archive of " + each.getKey() + " begins only at " + QueueAudit.text(each.getValue())
+                        + ".");
+            if (again)
+                handled += service.query(COUNT_HANDLED, row -> row.getLong(1), argumentsOf(each))
+                        .getFirst();
         }
-        long passed = again ? 0 : service.query(PASSED, row -> row.getLong(1), queue).getFirst();
+        long passed =
+                again ? 0 : service.query(PASSED, row -> row.getLong(1), queue).getFirst();
         if (again)
-            plan.add("Its handlers run again for " + Sentences.count(handled, "message") + ", in order. They repeat their"
+            plan.add("Its handlers run again for " + Sentences.count(handled, "message")
+                    + ", in order. They repeat their"
                     + " changes and their calls to other systems. Other services do not handle their messages twice.");
         else if (passed > 0)
-            plan.add("Newer events of " + Sentences.count(passed, "subject") + " have gone first, so their earlier events"
+            plan.add("Newer events of " + Sentences.count(passed, "subject")
+                    + " have gone first, so their earlier events"
                     + " become dead letters. A second run would handle all of them in order.");
         return plan;
     }
@@ -111,7 +119,8 @@ public final class Seek extends CursorChange {
         var reach = new TreeMap<String, Instant>();
         state.bound().forEach(cursor -> {
             var begins = Collections.max(List.of(from, cursor.heard().archiveBegins()));
-            for (var each : cursor.publishers()) reach.merge(each, begins, BinaryOperator.maxBy(Comparator.naturalOrder()));
+            for (var each : cursor.publishers())
+                reach.merge(each, begins, BinaryOperator.maxBy(Comparator.naturalOrder()));
         });
         return reach;
     }
@@ -136,7 +145,8 @@ public final class Seek extends CursorChange {
             return state.withStarts(starts).with(new QueueCursors.Consent(now, false), ANY_TIME);
         }
         requireSafe(state);
-        starts.replaceAll(each -> each.isUnbound() ? each : (each.since() == null ? each.from(now, null) : each).withEventsSince(to));
+        starts.replaceAll(each ->
+                each.isUnbound() ? each : (each.since() == null ? each.from(now, null) : each).withEventsSince(to));
         var earliest = reachOf(state, to).values().stream().min(Comparator.naturalOrder());
         bound.update(START_EARLIER, EventLink.stampOf(earliest.orElse(to)), queue);
         if (again) forgetHandled(bound, state, to);
@@ -159,6 +169,9 @@ public final class Seek extends CursorChange {
             Thread.currentThread().interrupt();
             return;
         }
-        forgetHandled(service, requireNonNull(service.store().cursors().read().of(queue)).state(), to);
+        forgetHandled(
+                service,
+                requireNonNull(service.store().cursors().read().of(queue)).state(),
+                to);
     }
 }

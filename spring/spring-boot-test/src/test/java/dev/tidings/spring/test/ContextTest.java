@@ -146,7 +146,11 @@ class ContextTest {
                 .filteredOn(table -> !TestTables.CLEARED.contains(table))
                 .containsExactlyInAnyOrder(
                         "announcement",
-                        "archive_loss", "archive_state", "archive_step", "archive_type","event_definition",
+                        "archive_loss",
+                        "archive_state",
+                        "archive_step",
+                        "archive_type",
+                        "event_definition",
                         "event_projection",
                         "event_projector",
                         "inbox_consumer",
@@ -157,7 +161,8 @@ class ContextTest {
                         "outbox_lane",
                         "outbox_relay",
                         "queue_holder",
-                        "queue_progress", "queue_start",
+                        "queue_progress",
+                        "queue_start",
                         "queue_turn",
                         "recurrence",
                         "saga_wait_step",
@@ -171,7 +176,6 @@ class ContextTest {
                         "service_queue",
                         "service_revision",
                         "service_saga_step",
-                        
                         "service_trend"));
     }
 

@@ -123,8 +123,8 @@ public record KafkaSideChannel(Cluster cluster) implements SideChannel {
                 var topics = existing();
                 cluster.topics()
                         .ends(partitionsOf(topics))
-                        .forEach((partition, end) ->
-                                positions.put(requireNonNull(topics.get(partition.topic())).id(), end));
+                        .forEach((partition, end) -> positions.put(
+                                requireNonNull(topics.get(partition.topic())).id(), end));
                 hasBegun = true;
                 task.start();
                 return true;
@@ -144,7 +144,9 @@ public record KafkaSideChannel(Cluster cluster) implements SideChannel {
         }
 
         private static List<TopicPartition> partitionsOf(Map<String, Topic> topics) {
-            return topics.keySet().stream().map(name -> new TopicPartition(name, 0)).toList();
+            return topics.keySet().stream()
+                    .map(name -> new TopicPartition(name, 0))
+                    .toList();
         }
 
         @Override
@@ -172,7 +174,8 @@ public record KafkaSideChannel(Cluster cluster) implements SideChannel {
             consumer = opened;
             assigned = topics;
             opened.assign(partitionsOf(topics));
-            topics.forEach((name, topic) -> opened.seek(new TopicPartition(name, 0), positions.getOrDefault(topic.id(), 0L)));
+            topics.forEach(
+                    (name, topic) -> opened.seek(new TopicPartition(name, 0), positions.getOrDefault(topic.id(), 0L)));
             return opened;
         }
 

@@ -51,7 +51,8 @@ public record PostgresFollowers(Database database, Schema schema, PostgresUnhand
 
     @Override
     public int fetchedBacklog(String queue, int limit) throws SQLException {
-        return Statements.rows(database, schema.in(BACKLOG), row -> row.getInt(1), queue, limit).getFirst();
+        return Statements.rows(database, schema.in(BACKLOG), row -> row.getInt(1), queue, limit)
+                .getFirst();
     }
 
     @Override

@@ -121,7 +121,8 @@ public final class PostgresInbox implements Inbox {
 
     @Override
     public boolean hasNamedRuns(String consumer) throws SQLException {
-        return !Statements.rows(database, schema.in(NAMED_RUNS), row -> true, consumer).isEmpty();
+        return !Statements.rows(database, schema.in(NAMED_RUNS), row -> true, consumer)
+                .isEmpty();
     }
 
     @Override

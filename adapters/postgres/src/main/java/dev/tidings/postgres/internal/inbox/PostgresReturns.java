@@ -208,7 +208,8 @@ public final class PostgresReturns implements Returns {
                             rows.getInt("deaths"),
                             rows.getBoolean("handled"),
                             millis(rows, "awaits_version_ms"),
-                            rows.getBoolean("is_overdue"), rows.getBoolean("is_replayed")));
+                            rows.getBoolean("is_overdue"),
+                            rows.getBoolean("is_replayed")));
             }
             return claims;
         }

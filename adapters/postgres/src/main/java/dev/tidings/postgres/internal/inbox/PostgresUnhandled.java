@@ -198,8 +198,8 @@ public final class PostgresUnhandled implements UnhandledMessages {
             statement.setBytes(
                     bindKey(statement, 0, corrected) + 1, corrected.incoming().body());
             try (var letter = statement.executeQuery()) {
- return letter.next();
-}
+                return letter.next();
+            }
         }
     }
 

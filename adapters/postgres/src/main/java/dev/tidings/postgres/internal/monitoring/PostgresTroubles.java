@@ -20,7 +20,8 @@ import java.util.function.Function;
 public final class PostgresTroubles implements TroubleRecords {
 
     /** Selects the queues that lack messages which healing may not or cannot bring, and the count. */
-    public static final String MISSING = "select queue, missing as messages from {schema}.queue_cursor where missing > 0";
+    public static final String MISSING =
+            "select queue, missing as messages from {schema}.queue_cursor where missing > 0";
 
     /** Selects the queues that have got messages which their publishers have lost, as the last audit has counted them. */
     public static final String LOST = """
@@ -29,8 +30,7 @@ public final class PostgresTroubles implements TroubleRecords {
 
     private static final String FIND = "select code, name, rows, waited, why from {schema}.troubles(?)"
             + " union all select 'messages-missing', queue, messages, null, '' from (" + MISSING + ") m"
-            + " union all select 'changes-lost', queue, messages, null, '' from (" + LOST + ") l"
-            ;
+            + " union all select 'changes-lost', queue, messages, null, '' from (" + LOST + ") l";
 
     /** Skips locked rows, because another instance deletes or renews them. */
     private static final String NOTE = """

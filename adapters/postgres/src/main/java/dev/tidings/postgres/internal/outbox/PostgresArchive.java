@@ -114,7 +114,10 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
                 row.getString("routing_key"),
                 row.getBoolean("must_route"),
                 new Identity(
-                        row.getString("source"), row.getString("message_id"), row.getString("type"), timeIn(row, "time")),
+                        row.getString("source"),
+                        row.getString("message_id"),
+                        row.getString("type"),
+                        timeIn(row, "time")),
                 row.getInt("bytes"),
                 subject == null ? null : new Line(subject, row.getBoolean("is_linked")));
     }
@@ -163,7 +166,9 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
     }
 
     private static <T> Object texts(Collection<T> items, Function<T, @Nullable Object> part) {
-        return items.stream().map(each -> Objects.toString(part.apply(each), null)).toArray(String[]::new);
+        return items.stream()
+                .map(each -> Objects.toString(part.apply(each), null))
+                .toArray(String[]::new);
     }
 
     private static Instant timeIn(ResultSet row, String column) throws SQLException {

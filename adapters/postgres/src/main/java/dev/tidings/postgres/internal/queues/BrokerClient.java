@@ -69,7 +69,8 @@ public final class BrokerClient implements Broker {
                 writer,
                 DeclaredTypes.IGNORED,
                 HostedService.Host.INDIFFERENT,
-                new PlainSideChannel(this), reader.topology().created());
+                new PlainSideChannel(this),
+                reader.topology().created());
     }
 
     @Override
@@ -187,7 +188,7 @@ public final class BrokerClient implements Broker {
 
     @Override
     public boolean takesMessages() {
-        return state.connected() != null ;
+        return state.connected() != null;
     }
 
     @Override

@@ -34,6 +34,7 @@ final class BrokerHeartbeat implements BackgroundTask.Pass {
     private final KeptConnection kept;
     private final BackgroundTask task;
     private String server = "";
+
     BrokerHeartbeat(BrokerTables tables, BrokerState state, BrokerReader reader, BrokerWriter writer) {
         this.database = tables.database();
         this.tables = tables;

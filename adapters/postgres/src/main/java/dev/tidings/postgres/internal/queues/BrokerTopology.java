@@ -65,7 +65,7 @@ final class BrokerTopology {
     }
 
     boolean isDeclaredIn(BrokerSession session) {
-        return requests.isEmpty() && session.equals(declaredIn) ;
+        return requests.isEmpty() && session.equals(declaredIn);
     }
 
     /** Two threads may declare at the same time, which does no harm. */
@@ -85,7 +85,8 @@ final class BrokerTopology {
 
     private boolean declare(Connection connection) throws SQLException {
         var topology = wanted();
-        if (!topology.queues().isEmpty()) statements.missing(connection, topology.queues()).forEach(created::add);
+        if (!topology.queues().isEmpty())
+            statements.missing(connection, topology.queues()).forEach(created::add);
         return statements.declare(connection, topology);
     }
 

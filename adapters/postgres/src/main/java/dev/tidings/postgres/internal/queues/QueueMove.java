@@ -83,10 +83,8 @@ public record QueueMove(Database database, Schema schema, Broker target) {
                 bindings.add(new Topology.Binding(rows.getString(1), rows.getString(2), rows.getString(3)));
         }
         return new Topology(
-                names(
-                        connection,
-                        "select name from {schema}.exchange"),
-names(connection, "select name from {schema}.queue"),
+                names(connection, "select name from {schema}.exchange"),
+                names(connection, "select name from {schema}.queue"),
                 names(connection, "select name from {schema}.queue where is_ordered"),
                 bindings);
     }

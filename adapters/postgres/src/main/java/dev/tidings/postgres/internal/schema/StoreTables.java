@@ -63,7 +63,13 @@ public final class StoreTables {
             "queue_start",
             "queue_turn",
             "queue_holder",
-            "queue_passed", "archive_type", "archive_step", "archive_reader", "archive_erasure", "queue_cursor", "queue_progress");
+            "queue_passed",
+            "archive_type",
+            "archive_step",
+            "archive_reader",
+            "archive_erasure",
+            "queue_cursor",
+            "queue_progress");
 
     private StoreTables() {}
 }

@@ -109,7 +109,6 @@ class OneStopTest {
     void headers_move_from_the_content_type_to_their_column() throws SQLException {
         var own = Map.of(
                 "outbox", "id, must_route) select %s, n, false",
-                
                 "scheduled", "must_route, due_at) select %s, false, now()",
                 "archive", "id, must_route, created_at, is_promised) select %s, n, false, now(), true");
         var packed = "text/plain; charset=utf-8; tidings-headers={\"a\":\"\\u0000 é\",\"b\":\"; tidings-headers= \"}";

@@ -70,7 +70,11 @@ public record FetchedMessages(MessageReader reader, UnhandledCopies copies, Foll
         } catch (SQLException e) {
             if (!DatabaseOutage.isUnstorable(e)) throw e;
             if (rows.size() > 1) for (var each : rows) storeAll(List.of(each));
-            else log.error("the database cannot hold {}: {}", rows.getFirst().follower().message().incoming(), LogText.of(e));
+            else
+                log.error(
+                        "the database cannot hold {}: {}",
+                        rows.getFirst().follower().message().incoming(),
+                        LogText.of(e));
         }
     }
 
@@ -79,8 +83,11 @@ public record FetchedMessages(MessageReader reader, UnhandledCopies copies, Foll
         var order = copies.order();
         boolean isLinked = inbound.content().message() != null && order.linkOf(inbound) != null;
         if (order.placeOf(inbound) != null && copy.isOvertaken())
-            return parked(withKey(inbound.unhandled(false), copy), "overtaken", "it has come late, and a newer message of its"
-                    + " subject has gone first. Replay it to handle it anyway, or discard it");
+            return parked(
+                    withKey(inbound.unhandled(false), copy),
+                    "overtaken",
+                    "it has come late, and a newer message of its"
+                            + " subject has gone first. Replay it to handle it anyway, or discard it");
         var follower = copies.followers()
                 .followerOf(inbound, isLinked ? DeduplicationResult.EARLY : DeduplicationResult.UNSEEN);
         return new Fetched(
@@ -97,7 +104,8 @@ public record FetchedMessages(MessageReader reader, UnhandledCopies copies, Foll
 
     private static Fetched parked(UnhandledMessage message, String reason, String detail) {
         log.warn("parked {} after {} attempts: {}: {}", message.incoming(), 0, reason, detail);
-        return new Fetched(new Follower(message, null, Duration.ZERO), new Failure(0, reason, detail, null, null, null));
+        return new Fetched(
+                new Follower(message, null, Duration.ZERO), new Failure(0, reason, detail, null, null, null));
     }
 
     private static UnhandledMessage withKey(UnhandledMessage message, Copy copy) {

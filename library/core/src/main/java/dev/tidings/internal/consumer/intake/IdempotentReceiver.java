@@ -93,7 +93,8 @@ public final class IdempotentReceiver implements Deduplication {
         var ofSplit = admitAfterSplit(inbound, message);
         if (ofSplit != null) return ofSplit;
         var otherRun = runs.contradicted(inbound, message);
-        if (otherRun != null) return claim != null || otherRun.mayAgree() ? otherRun : copies.parkCopy(inbound, otherRun);
+        if (otherRun != null)
+            return claim != null || otherRun.mayAgree() ? otherRun : copies.parkCopy(inbound, otherRun);
         if (claim != null) return admitStored(inbound, claim, message);
         var sought = questions.about(inbound, message);
         boolean isOvertaken = questions.isOvertaken(inbound, message);
@@ -192,7 +193,8 @@ public final class IdempotentReceiver implements Deduplication {
             if (results.get(i) == DeduplicationResult.UNSEEN
                     && !questions.isOvertaken(inbound, message)
                     && isUntouchedBySplit(message)
- && runs.contradicted(inbound, message) == null && known.add(MessageIdentity.of(memory.keyOf(queue, message)))) unseen.add(items.get(i));
+                    && runs.contradicted(inbound, message) == null
+                    && known.add(MessageIdentity.of(memory.keyOf(queue, message)))) unseen.add(items.get(i));
         }
         return unseen;
     }

@@ -56,8 +56,12 @@ final class InboxQuestions {
     }
 
     private boolean isJustHandled(EventLink link, URI source, Predecessors.Predecessor predecessor) {
-        return !requireNonNull(order.predecessors()).mayHaveLostCommits() && handled.has(
-                link.subject(), source.toString(), predecessor.entry().id(), requireNonNull(order.predecessors()).version());
+        return !requireNonNull(order.predecessors()).mayHaveLostCommits()
+                && handled.has(
+                        link.subject(),
+                        source.toString(),
+                        predecessor.entry().id(),
+                        requireNonNull(order.predecessors()).version());
     }
 
     /** Returns whether this instance knows that no earlier message holds up the sought one. */

@@ -1,5 +1,8 @@
 package dev.tidings.internal.consumer.intake;
 
+import static dev.tidings.internal.consumer.intake.UnhandledCopies.fromStore;
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.Message;
 import dev.tidings.internal.run.RunMark;
 import dev.tidings.internal.store.ArchiveRecords;
@@ -8,9 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-
-import static dev.tidings.internal.consumer.intake.UnhandledCopies.fromStore;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Compares the messages of one queue with those from another run of the same work (ADR 49). Only a run for a fetched
@@ -50,7 +50,8 @@ final class OtherRuns {
             return copies.stream().anyMatch(each -> each.data().equals(mark.data()))
                     ? null
                     : new Admission.OtherRun(message.id(), false);
-        byId.values().removeIf(marks -> marks.stream().anyMatch(each -> each.run().equals(mark.run())));
+        byId.values()
+                .removeIf(marks -> marks.stream().anyMatch(each -> each.run().equals(mark.run())));
         return byId.isEmpty() ? null : new Admission.OtherRun(byId.firstKey(), true);
     }
 

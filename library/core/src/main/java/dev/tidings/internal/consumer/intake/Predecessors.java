@@ -90,7 +90,11 @@ public final class Predecessors {
     private record Known(List<Start> starts, Starts stored, Map<Binding, Optional<Start>> byRoute, long version) {
 
         Known(List<Start> starts, Starts stored) {
-            this(starts, stored, new ConcurrentHashMap<>(), Arrays.stream(stored.oldest()).sum());
+            this(
+                    starts,
+                    stored,
+                    new ConcurrentHashMap<>(),
+                    Arrays.stream(stored.oldest()).sum());
         }
     }
 
@@ -138,7 +142,10 @@ public final class Predecessors {
             for (var each : before.starts()) if (types.containsKey(each.binding())) starts.put(each.binding(), each);
         for (var each : stored.all())
             if (types.containsKey(each.binding()) || foreign.contains(each.binding()))
-                starts.merge(each.binding(), each, (old, read) -> old.oldest() < read.oldest() && old.since() >= read.since() ? old : read);
+                starts.merge(
+                        each.binding(),
+                        each,
+                        (old, read) -> old.oldest() < read.oldest() && old.since() >= read.since() ? old : read);
         var linked = inbox.familiesOf(queue);
         inherit(linked, starts);
         known = new Known(List.copyOf(starts.values()), stored);
@@ -249,7 +256,9 @@ public final class Predecessors {
                 continue;
             }
             // An event that is itself older than the binding shows a backlog, which may hold its predecessor too.
-            if (entry.stamp() < start.oldest() && (own.stamp() >= start.since() || inbound.isAfterAllEarlier()) && !mayBeFetched(entry, inbound)) continue;
+            if (entry.stamp() < start.oldest()
+                    && (own.stamp() >= start.since() || inbound.isAfterAllEarlier())
+                    && !mayBeFetched(entry, inbound)) continue;
             var type = types.get(start.binding());
             return new Predecessor(
                     entry,

@@ -63,7 +63,8 @@ public record UnhandledCopies(
     /** Stores a delivery as a dead letter without an id, because the inbox has another copy under that id. */
     Admission parkCopy(InboundMessage inbound, Admission.OtherRun why) throws InterruptedException {
         var copy = inbound.unhandled(false);
-        var letter = new UnhandledMessage(copy.incoming(), null, copy.type(), copy.subject(), copy.correlationId(), false);
+        var letter =
+                new UnhandledMessage(copy.incoming(), null, copy.type(), copy.subject(), copy.correlationId(), false);
         var failure = why.asFailure(1);
         fromStore(() -> {
             unhandled.messages().store(letter, failure);

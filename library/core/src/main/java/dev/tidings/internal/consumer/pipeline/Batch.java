@@ -133,7 +133,8 @@ abstract sealed class Batch {
         var interception = parts.calls().interception();
         Callable<Object> work = () ->
                 interception.surroundsHandlers() ? interception.around(message, part) : part.run(Interception.NOTHING);
-        return LogContext.inBatch(message, parts.tracing(), () -> CauseMarks.around(parts.queue(), List.of(message), work));
+        return LogContext.inBatch(
+                message, parts.tracing(), () -> CauseMarks.around(parts.queue(), List.of(message), work));
     }
 
     static List<Message<?>> messages(List<Item> items) {
@@ -201,7 +202,8 @@ abstract sealed class Batch {
                 handler.on(messages, tx);
                 return list;
             });
-            return CauseMarks.around(parts.queue(), 
+            return CauseMarks.around(
+                    parts.queue(),
                     messages,
                     () -> LogContext.inSpan(
                             parts.tracing(), () -> parts.calls().interception().around(messages.getFirst(), work)));

@@ -165,7 +165,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
         } catch (HandledMeanwhileException | LastWrites.DuplicateException e) {
             parts.deduplication().skipIfHandled(attempt.message(), message);
             return DUPLICATE;
-        } 
+        }
         parts.deduplication().committed(message);
         if (!isSettled.get()) copies.settle(attempt.message());
         return new AttemptOutcome.Done(Result.HANDLED, swallowed.get());
@@ -189,7 +189,9 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
             var seen = inContext(message, bound, attempt, call);
             return call.intercepted(() -> seen, preparation -> transact(handler, seen, preparation, call.unitOfWork()));
         };
-        new UsedKeys().during(() -> CauseMarks.around(attempt.message().incoming().queue(), List.of(requireNonNull(content.message())), work));
+        new UsedKeys()
+                .during(() -> CauseMarks.around(
+                        attempt.message().incoming().queue(), List.of(requireNonNull(content.message())), work));
     }
 
     private static <T> Message<T> inContext(Message<T> message, Handling.Bound bound, Attempt attempt, HandlerCall call)

@@ -64,12 +64,7 @@ public final class Service {
         var clockError = Duration.ofMillis(world.simulation().random().nextInt(-5_000, 5_000));
         var started = new SimulatedProcess(world.simulation(), name, clockError);
         var broker = new SimulatedBroker(
-                world.broker().connect(),
-                started,
-                world.mishaps(),
-                world.network(),
-                world.wiring(),
-                world.commits());
+                world.broker().connect(), started, world.mishaps(), world.network(), world.wiring(), world.commits());
         var connected = database.apply(started);
         var builder = Tidings.builder()
                 .source("urn:simulation:" + name.charAt(0))

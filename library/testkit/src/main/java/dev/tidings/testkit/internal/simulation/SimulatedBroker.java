@@ -102,8 +102,18 @@ public final class SimulatedBroker extends ForwardingBroker {
     @Override
     public BrokerAdmin admin() {
         var admin = super.admin();
-        return new BrokerAdmin(admin.queues(), admin.routing(), admin.tags(), admin.readers(), admin.prefetches(), admin.turns(),
-                admin.local(), admin.types(), admin.host(), traffic.sideChannel(admin.sideChannel()), admin.created());
+        return new BrokerAdmin(
+                admin.queues(),
+                admin.routing(),
+                admin.tags(),
+                admin.readers(),
+                admin.prefetches(),
+                admin.turns(),
+                admin.local(),
+                admin.types(),
+                admin.host(),
+                traffic.sideChannel(admin.sideChannel()),
+                admin.created());
     }
 
     @Override

@@ -95,8 +95,6 @@ public final class SimulatedStore extends ForwardingStore {
         default SideChannel sideChannel(SideChannel sound) {
             return sound;
         }
-
-        
     }
 
     SimulatedStore(
