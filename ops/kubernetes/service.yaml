@@ -26,7 +26,6 @@ spec:
             - {name: SPRING_LIFECYCLE_TIMEOUT_PER_SHUTDOWN_PHASE, value: 30s}
             - {name: TIDINGS_DRAIN_TIMEOUT, value: 20s}
             - {name: TIDINGS_STORE_MIGRATE, value: "false"}   # migrate.yaml does it
-            - {name: TIDINGS_STORE_ARCHIVE, value: 7d}        # for audit.yaml
           # No probe asks for the broker. A restart does not repair it, and the outbox accepts events meanwhile.
           startupProbe:
             httpGet: {path: /actuator/health/liveness, port: http}

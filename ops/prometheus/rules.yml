@@ -207,20 +207,13 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: unread records of {{ $labels.messaging_destination_name }} are lost"
           action: "Run tidings doctor. Repair the subscriber's data, then run tidings kafka clear-lost {{ $labels.messaging_destination_name }}."
-      - alert: TidingsTopologyLost
-        expr: max by (job, messaging_destination_name) (tidings_trouble{code="topology-lost"})
-        for: 1m
-        labels: {severity: page}
-        annotations:
-          summary: "{{ $labels.job }}: the broker has lost {{ $labels.messaging_destination_name }}"
-          action: "Run tidings doctor and tidings audit. Repair the subscribers, then run tidings queues clear-lost."
-      - alert: TidingsEventsUnrouted
-        expr: max by (job, messaging_destination_name) (tidings_trouble{code="events-unrouted"})
+      - alert: TidingsHealingRefused
+        expr: max by (job) (tidings_trouble{code="healing-refused"})
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.job }}: events of {{ $labels.messaging_destination_name }} reach no queue any more"
-          action: "Run tidings unrouted list. Start the subscriber and send the events again, or dismiss the type."
+          summary: "{{ $labels.job }}: the broker's rights prevent healing"
+          action: "Run tidings doctor, and grant the rights that it names."
       - alert: TidingsQueueShared
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="queue-shared"})
         for: 1m
@@ -282,7 +275,7 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.job }}: the audit has found that {{ $labels.messaging_destination_name }} has lost messages"
+          summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} lacks messages after a restore"
           action: "Open the page Audit of the console, and repair the queue."
       - alert: TidingsChangesLost
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="changes-lost"})

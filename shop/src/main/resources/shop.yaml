@@ -25,7 +25,6 @@ tidings:
   source: urn:tidings:${spring.application.name}
   store.schema: ${shop.schema}_tidings
   store.history: true # for ./tidings explain
-  store.archive: 7d # for ./tidings audit and repair
 
 management:
   endpoints.web.exposure.include: health,prometheus,asyncapi

@@ -18,10 +18,8 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which parts a pass declares, and what the caller learns. Each declaration opens one channel. */
+/** Which parts a pass declares, and what the caller learns. Each declaration opens one channel, and so does the look for a queue. */
 @Tag("rabbitmq")
 class DeclaredTopologyTest {
 
@@ -39,7 +37,7 @@ class DeclaredTopologyTest {
         topology.tell();
         assertThat(first).isNotDone();
 
-        assertThat(pass()).isEqualTo(3);
+        assertThat(pass()).isEqualTo(4);
 
         assertThat(first).isCompleted();
         assertThat(second).isCompleted();
@@ -80,7 +78,7 @@ class DeclaredTopologyTest {
 
         declare(names.topology());
 
-        assertThat(rabbit.channels()).hasSize(3);
+        assertThat(rabbit.channels()).hasSize(4);
     }
 
     @Test
@@ -89,7 +87,7 @@ class DeclaredTopologyTest {
 
         topology.forget();
 
-        assertThat(pass()).isEqualTo(3);
+        assertThat(pass()).isEqualTo(4);
     }
 
     @Test
@@ -98,7 +96,7 @@ class DeclaredTopologyTest {
 
         topology.forget(names.queue());
 
-        assertThat(pass()).isEqualTo(3);
+        assertThat(pass()).isEqualTo(4);
     }
 
     @Test
@@ -108,24 +106,6 @@ class DeclaredTopologyTest {
         declare(names.topology());
 
         assertThat(rabbit.channels()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"DECLARE, 0", "VERIFY, 1", "OFF, 1"})
-    void a_service_that_may_not_declare_says_once_that_it_cannot_notice_a_replaced_queue(TopologyMode mode, int times)
-            throws Exception {
-        declare(names.topology());
-        topology = new DeclaredTopology(mode, conditions);
-
-        try (var log = new CapturedLog()) {
-            declare(names.topology());
-            topology.forget();
-            pass();
-
-            assertThat(log.text().lines())
-                    .filteredOn(line -> line.contains("cannot notice if somebody replaces"))
-                    .hasSize(times);
-        }
     }
 
     @Test

@@ -281,6 +281,7 @@ class SecondRunsTest {
                         .onBatch(Placed.class, (messages, tx) -> messages.forEach(each -> bill(each, tx))));
         var shop = company.open("shop", builder -> builder);
         shop.place(0, 50);
+        await().until(() -> billing.count("inbox") == 50);
         await().until(() -> billing.count("queue_cursor where state::text like '%\"hasRandomIds\": true%'") == 1);
         billing.backUp();
         shop.place(50, 53);

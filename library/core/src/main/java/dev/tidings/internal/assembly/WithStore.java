@@ -98,12 +98,12 @@ final class WithStore extends Assembly {
 
         var parts = new ArrayList<>(connecting(topologyOf(consumers), housekeeping));
         parts.add(Part.startedBy(forwarders::start).at(DISCONNECT, forwarders::close));
+        parts.add(Part.startedBy(housekeeping::startHealing)); // after a restore, it holds the timers of sagas
         if (sagas != null)
             parts.add(Part.startedBy(sagas::start)
                     .at(STOP_LOOPS, sagas::stop)
                     .waitingAt(AWAIT_LOOPS, left -> sagas.awaitEnd(left.get())));
         parts.add(Part.startedBy(housekeeping::startRecorder));
-        parts.add(Part.startedBy(housekeeping::startHealing));
         parts.add(dueWatch(consumers, sagas));
         parts.addAll(working(requests, consumers, housekeeping.housekeeper, recurring));
         for (var each : history) parts.add(Part.startedBy(each::start).at(DISCONNECT, each::close));
