@@ -1,4 +1,4 @@
--- The archive of sent messages, for the audit and the repair.
+-- The archive of sent messages, from which queues heal.
 -- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 -- Messages that have left the service. The key gives the order of a subject, also if a restore reuses outbox ids.
@@ -224,7 +224,9 @@ begin
                     where s.singleton and (s.retention, s.most_bytes, s.without_bodies) = (keep, size, bodiless) and my_source = any(s.sources)) then
         insert into archive_state as s (retention, most_bytes, without_bodies, sources) values (keep, size, bodiless, array[my_source])
             on conflict (singleton) do update
-           set retention = keep, most_bytes = size, without_bodies = bodiless, sources = array_remove(s.sources, my_source) || my_source;
+           set retention = keep, most_bytes = size, without_bodies = bodiless, sources = array_remove(s.sources, my_source) || my_source,
+               -- The database may be a copy of another service's, or of a template.
+               id = case when my_source = any(s.sources) then s.id else gen_random_uuid() end;
     end if;
     if exists (select from outbox_relay r where r.expires_at > now() and r.owner < me) then
         return null;

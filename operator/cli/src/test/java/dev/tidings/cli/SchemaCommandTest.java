@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.internal.inspection.StoreInspection;
 import java.sql.SQLException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -26,12 +27,12 @@ class SchemaCommandTest {
 
     @Test
     void the_doctor_checks_all_created_tables() {
-        var made = Operator.withoutEnvironment()
-                .run("schema")
-                .out()
-                .lines()
+        var script = Operator.withoutEnvironment().run("schema").out();
+        var dropped = script.lines().filter(line -> line.startsWith("drop table ")).flatMap(line -> Stream.of(line.split("[ ,;]+"))).toList();
+        var made = script.lines()
                 .filter(line -> line.startsWith("create table "))
-                .map(line -> line.split(" ", 4)[2]);
+                .map(line -> line.split(" ", 4)[2])
+                .filter(table -> !dropped.contains(table));
 
         assertThat(made).containsExactlyInAnyOrderElementsOf(StoreInspection.tables());
     }

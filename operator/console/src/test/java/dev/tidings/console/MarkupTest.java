@@ -35,10 +35,7 @@ class MarkupTest {
         console.database().execute("""
             insert into orders.service_queue
             select source, queue || '.left', null, true, seen_at - interval '1 day' from orders.service_queue""");
-        console.operator()
-                .post("audit/repair/plan", "service", TestConsole.ORDERS, "queue", MARKUP)
-                .ok();
-        await().until(() -> console.viewer().page("audit").text().contains("Missing in"));
+        await().until(() -> console.viewer().page("audit").text().contains("missing."));
     }
 
     @Test

@@ -25,6 +25,7 @@ import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -67,10 +68,10 @@ class PropagationTest {
         // snippet: context-publish
         tidings.inTransaction(tx -> tx.publish(booked, PublishOptions.none().extension("tenant", "acme")));
         // end
-        assertThat(take(second).extensions()).isEqualTo(Map.of("tenant", "acme"));
+        assertThat(contextOf(take(second))).isEqualTo(Map.of("tenant", "acme"));
 
         tidings.publisher().publish(booked, PublishOptions.none().extension("priority", "high"));
-        assertThat(take(second).extensions()).isEmpty();
+        assertThat(contextOf(take(second))).isEmpty();
     }
 
     @Test
@@ -79,7 +80,7 @@ class PropagationTest {
                 .publisher()
                 .publish(new Booked("1"), ACME.extension("baggage", "a=b"));
 
-        assertThat(take(second).extensions()).isEmpty();
+        assertThat(contextOf(take(second))).isEmpty();
     }
 
     @Test
@@ -97,8 +98,8 @@ class PropagationTest {
 
         requireNonNull(own.get()).publisher().publish(new Booked("1"), ACME);
 
-        assertThat(take(second).extensions()).containsEntry("tenant", "acme");
-        assertThat(take(second).extensions()).containsEntry("tenant", "globex");
+        assertThat(contextOf(take(second))).containsEntry("tenant", "acme");
+        assertThat(contextOf(take(second))).containsEntry("tenant", "globex");
     }
 
     @Test
@@ -118,7 +119,7 @@ class PropagationTest {
             for (var header : List.of("42", 42L, "42".getBytes(UTF_8))) {
                 sendWith(Map.of("x-tenant-id", header));
 
-                assertThat(take(second).extensions()).isEqualTo(Map.of("tenant", "42"));
+                assertThat(contextOf(take(second))).isEqualTo(Map.of("tenant", "42"));
                 assertThat(take(outside).message().properties().headers())
                         .containsEntry("x-tenant-id", "42")
                         .doesNotContainKey("tenant");
@@ -186,10 +187,10 @@ class PropagationTest {
         var many = IntStream.range(0, 100).mapToObj(i -> "k" + i + "=v").collect(joining(","));
 
         sendWith(Map.of("baggage", "a=1, huge=" + "x".repeat(2000) + ",nonsense,bad=\n!, b=2;p"));
-        assertThat(take(second).extensions()).containsEntry("baggage", "a=1,b=2;p");
+        assertThat(contextOf(take(second))).containsEntry("baggage", "a=1,b=2;p");
 
         tidings.publisher().publish(new Booked("1"), PublishOptions.none().extension("baggage", many + "," + many));
-        assertThat(take(second).extensions().get("baggage")).startsWith("k0=v,").endsWith(",k63=v");
+        assertThat(contextOf(take(second)).get("baggage")).startsWith("k0=v,").endsWith(",k63=v");
     }
 
     @ParameterizedTest
@@ -229,5 +230,12 @@ class PropagationTest {
                     .toCompletableFuture()
                     .join();
         }
+    }
+
+    /** Each message of a handler also has the mark of its run. */
+    private static Map<String, String> contextOf(Message<?> message) {
+        var extensions = new HashMap<>(message.extensions());
+        extensions.remove("tidingsrun");
+        return extensions;
     }
 }

@@ -27,6 +27,7 @@ public final class RestoredShop {
     public static List<String> open(TestConsole console) {
         var sent = new CopyOnWriteArrayList<String>();
         console.addService(EMAILS);
+        console.database().execute("delete from orders.outbox_relay"); // only the first instance answers
         console.run(
                 EMAILS,
                 service -> service.subscribe(Subscription.of(RECEIPTS)

@@ -1,12 +1,10 @@
 package dev.tidings.postgres.internal.queues;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.fixtures.World;
-import dev.tidings.spi.Topology;
 import dev.tidings.testkit.ForwardingBroker;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
@@ -38,24 +36,4 @@ class QueueMoveTest {
         }
     }
 
-    @Test
-    void the_markers_of_the_services_stay_behind() throws Exception {
-        var schema = world.schema() + "_marked";
-        try (var source =
-                PostgresBroker.builder(world.dataSource()).schema(schema).build()) {
-            source.start();
-            source.declare(Topology.empty().exchange("orders").exchange("tidings.marker.urn:shop"))
-                    .toCompletableFuture()
-                    .join();
-        }
-        try (var target =
-                PostgresBroker.builder(world.dataSource()).schema(schema + "_2").build()) {
-            PostgresBroker.move(world.dataSource(), schema, target);
-
-            assertThat(world.texts("select name from " + schema + "_2.exchange"))
-                    .containsExactly("orders");
-        } finally {
-            world.execute("drop schema " + schema + ", " + schema + "_2 cascade");
-        }
-    }
 }

@@ -30,7 +30,7 @@ final class SchemaReference {
     private static final List<Subject> SUBJECTS = List.of(
             new Subject("outbox", "The outbox, and the lanes of its relays.", "outbox"),
             new Subject("inbox", "The inbox, which detects duplicates.", "inbox"),
-            new Subject("archive", "The archive of sent messages, for the audit and the repair.", "archive"),
+            new Subject("archive", "The archive of sent messages, from which queues heal.", "archive"),
             new Subject("schedule", "Scheduled and recurring messages.", "scheduled|recurrence"),
             new Subject(
                     "retries",
