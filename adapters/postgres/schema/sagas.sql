@@ -392,8 +392,8 @@ begin
     return exists (select from outbox o where o.must_route and o.source = of_source and o.message_id = of_id);
 end $$;
 
--- Returns the sagas of these versions that are due first, unless one of their queues is paused, lacks a message, or has
--- fetched ones. Rows that are due before from_due are skipped, as in scheduled_move.
+-- Returns the sagas of these versions that are due first, unless one of their queues lacks a message, or has fetched ones.
+-- Rows that are due before from_due are skipped, as in scheduled_move.
 create function saga_next(names text[], versions integer[], from_due timestamptz, row_limit integer)
     returns TABLE(id uuid, due_at timestamptz)
     language plpgsql stable
@@ -405,8 +405,7 @@ declare
     held constant text[] := array(
         select c.saga from queue_cursor c
          where c.saga = any(names)
-           and (c.holds_saga_until > now() or (select true from subscription_pause p where p.queue = c.queue)
-                or unhandled_fetched_backlog(c.queue, 1) > 0));
+           and (c.holds_saga_until > now() or unhandled_fetched_backlog(c.queue, 1) > 0));
 begin
     return query
     select first.id, first.due_at

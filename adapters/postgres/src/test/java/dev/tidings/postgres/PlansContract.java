@@ -194,11 +194,7 @@ interface PlansContract {
         }
         assertThat(names)
                 .containsExactly(
-                        "archive_check_instance",
-                        "archive_copy",
-                        "archive_inherit",
-                        "archive_locate",
-                        "archive_report",
+                        "archive_copy", "archive_enter", "archive_erase",
                         "event_projection_claim",
                         "event_projection_define",
                         "event_projection_hold",
@@ -217,12 +213,7 @@ interface PlansContract {
                         "outbox_linked_headers",
                         "outbox_lock_subjects",
                         "outbox_obstacle",
-                        "outbox_route_key",
-                        "outbox_routes_report",
-                        "outbox_routes_upkeep",
-                        "outbox_unrouted_keep",
-                        "queue_begin",
-                        "queue_take_turns",
+                        "queue_begin", "queue_server", "queue_take_turns", "queue_unbound",
                         "queue_used_bindings",
                         "saga_begin",
                         "saga_event_keep",

@@ -28,7 +28,10 @@ class SchemaCommandTest {
     @Test
     void the_doctor_checks_all_created_tables() {
         var script = Operator.withoutEnvironment().run("schema").out();
-        var dropped = script.lines().filter(line -> line.startsWith("drop table ")).flatMap(line -> Stream.of(line.split("[ ,;]+"))).toList();
+        var dropped = script.lines()
+                .filter(line -> line.startsWith("drop table "))
+                .flatMap(line -> Stream.of(line.split("[ ,;]+")))
+                .toList();
         var made = script.lines()
                 .filter(line -> line.startsWith("create table "))
                 .map(line -> line.split(" ", 4)[2])

@@ -118,7 +118,7 @@ class DeploymentTest {
         }
         assertThat(workDue()).isZero();
         assertThat(tool(Manifests.containers("CronJob", "tidings-audit").getFirst()))
-                .containsPattern("shipping +1 ");
+                .containsPattern("shipping +stopped ");
         assertThatThrownBy(() -> number("onlooker", "delete from tidings.unhandled returning 1"))
                 .hasMessageContaining("permission denied");
         assertThat(number("onlooker", sqlOf("kubernetes.md").getLast())).isZero();

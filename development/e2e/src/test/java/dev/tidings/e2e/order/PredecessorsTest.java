@@ -138,7 +138,7 @@ class PredecessorsTest {
     void a_new_queue_waits_neither_for_earlier_events_nor_for_types_that_it_does_not_take() {
         publish(publisher, new Moved("ada", 0));
         await().until(() -> registry.count("{schema}_customers.outbox") == 0);
-        registry.subscribers(1, Moved.class);
+        registry.subscriber(Subscription::withoutHealing, Moved.class);
 
         publish(publisher, new Moved("ada", 1), new Billed("ada", 0), new Moved("ada", 2));
 
@@ -150,14 +150,14 @@ class PredecessorsTest {
     void an_event_from_between_the_binding_and_the_first_start_does_not_wait_for_an_earlier_one() {
         publish(publisher, new Moved("ada", 0));
         await().until(() -> registry.count("{schema}_customers.outbox") == 0);
-        registry.subscriber(UnaryOperator.identity(), Moved.class).close();
+        registry.subscriber(Subscription::withoutHealing, Moved.class).close();
         registry.sql.execute("truncate %1$s.queue_start, %1$s.queue_turn".formatted(registry.name));
         publish(publisher, new Moved("ada", 1));
         await().until(() -> registry.count("{schema}_customers.outbox") == 0);
         var stored = new CopyOnWriteArrayList<Integer>();
         registry.beforeEffect = (step, tx) -> stored.add(registry.count("{schema}.unhandled"));
 
-        registry.subscribers(1, Moved.class);
+        registry.subscriber(Subscription::withoutHealing, Moved.class);
 
         registry.awaitInOrder(1, 1);
         assertThat(stored).containsExactly(0);

@@ -47,7 +47,7 @@ class DocumentationTest {
     private static final Pattern QUOTED_LOG = Pattern.compile("\\blog (?:says )?\\*([^*]+)\\*");
     private static final Pattern LEVELED = Pattern.compile("^(DEBUG|INFO|WARN|ERROR) ");
     private static final Pattern HAZARD = Pattern.compile("^\\| (H\\d+) .*\\|([^|\\n]*)\\|$", Pattern.MULTILINE);
-    private static final Pattern TEST_METHOD = Pattern.compile("@\\w*Test\\b[^;]*?\\bvoid (\\w+)\\(");
+    private static final Pattern TEST_METHOD = Pattern.compile("@\\w*Test(?:Factory)?\\b[^;]*?(?:\\bvoid|>) (\\w+)\\(");
 
     @Test
     void every_java_block_is_code_that_compiles() throws IOException {

@@ -115,7 +115,7 @@ public record QueueCursors(Role role, List<Start> starts, List<Cursor> cursors, 
     public Instant holdsTimersUntil(Instant now) {
         var until = awaitsAnswers(now) ? past.arrivedAt().plus(AWAITS_ANSWERS) : Instant.EPOCH;
         for (var each : cursors)
-            if (each.heard().isBehind())
+            if (each.heard().isBehind() || each.heard().lacking() > 0)
                 until = Collections.max(List.of(until, each.heard().at().plus(SILENCE)));
         return until;
     }

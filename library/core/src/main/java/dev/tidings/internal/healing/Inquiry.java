@@ -2,7 +2,6 @@ package dev.tidings.internal.healing;
 
 import dev.tidings.internal.store.ArchiveRecords;
 import dev.tidings.internal.store.ArchiveRecords.History;
-import dev.tidings.internal.store.ArchiveRecords.Key;
 import dev.tidings.internal.store.ArchiveRecords.Line;
 import dev.tidings.internal.store.ArchiveRecords.Row;
 import dev.tidings.internal.store.ArchiveRecords.View;
@@ -128,7 +127,7 @@ final class Inquiry {
     private boolean owes(Debt debt, Row row) {
         if (!row.key().position().isAfter(debt.from()) || !matches(debt, row)) return false;
         return row.createdAt().isAfter(debt.since())
-                || row.key().lane() <= Key.UNROUTED
+                || row.key().lane() <= ArchiveRecords.Key.UNROUTED
                 || (isEvent(row)
                         && (row.createdAt().isAfter(debt.eventsSince())
                                 || debt.history().contains(row.message().type())));
@@ -177,7 +176,7 @@ final class Inquiry {
                 row.key().position(),
                 row.createdAt(),
                 wasPassed(row),
-                row.key().lane() == Key.UNROUTED_AND_OVERTAKEN,
+                row.key().lane() == ArchiveRecords.Key.UNROUTED_AND_OVERTAKEN,
                 ask.keepsOrder() ? row.line() : null);
     }
 

@@ -141,10 +141,18 @@ public final class LinkedInbox implements Inbox {
 
     @Override
     public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
-        var all = keys.stream().noneMatch(LinkedInbox::isLinked)
+        return inbox.add(transaction, ofEachQueue(keys), marks);
+    }
+
+    @Override
+    public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+        inbox.addReceipts(transaction, ofEachQueue(keys), marks);
+    }
+
+    private static List<InboxKey> ofEachQueue(List<InboxKey> keys) {
+        return keys.stream().noneMatch(LinkedInbox::isLinked)
                 ? keys
                 : keys.stream().flatMap(LinkedInbox::keysOf).toList();
-        return inbox.add(transaction, all, marks);
     }
 
     @Override

@@ -27,7 +27,7 @@ record Receipts(String queue, Deduplication usual, InboxMemory memory) implement
 
     @Override
     public void note(Supplier<Connection> transaction, List<Message<?>> messages) throws SQLException {
-        memory.note(transaction.get(), queue, messages);
+        memory.noteReceipts(transaction.get(), queue, messages);
     }
 
     /** The queue for replies to a retired version would keep the inbox from forgetting. */

@@ -141,6 +141,11 @@ final class Witness implements Wiring, SimulatedStore.Commits {
             }
 
             @Override
+            public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+                sound.addReceipts(transaction, keys, marks);
+            }
+
+            @Override
             public List<Marked> markedWith(String consumer, Collection<String> origins) throws SQLException {
                 return sound.markedWith(consumer, origins);
             }

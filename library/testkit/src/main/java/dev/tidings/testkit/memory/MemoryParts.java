@@ -96,8 +96,7 @@ final class MemoryParts implements StoreParts {
         this.pauses = new MemoryPauses(database);
         sagas.holdTimersWhile(saga -> cursors.holdsTimers(
                 saga,
-                queue -> followers.fetchedBacklog(queue, 1) > 0
-                        || pauses.list().stream().anyMatch(each -> each.queue().equals(queue))));
+                queue -> followers.fetchedBacklog(queue, 1) > 0));
         this.events = new MemoryEvents(database);
         this.projections = new MemoryProjections(database, events);
         this.personalKeys = new MemoryPersonalKeys(database, events);

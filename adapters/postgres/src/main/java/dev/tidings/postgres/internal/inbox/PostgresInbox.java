@@ -155,6 +155,15 @@ public final class PostgresInbox implements Inbox {
 
     @Override
     public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+        return add(transaction, keys, marks, "");
+    }
+
+    @Override
+    public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+        add(transaction, keys, marks, UNLESS_KNOWN);
+    }
+
+    private boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks, String ifHeld) throws SQLException {
         var rows = new ArrayList<InboxKey>(keys.size());
         for (var key : keys) rows.addAll(InboxRows.of(key));
         boolean isOne = rows.size() == 1 && marks.isEmpty();
@@ -169,7 +178,7 @@ public final class PostgresInbox implements Inbox {
         };
         var held = HeldWrites.of(transaction);
         if (held != null) {
-            held.add(insert, binding, () -> "the inbox refused a statement");
+            held.add(insert + ifHeld, binding, () -> "the inbox refused a statement");
             return true;
         }
         try (var statement = transaction.prepareStatement(insert + UNLESS_KNOWN)) {

@@ -51,7 +51,9 @@ class ArchiveTest {
             late.commit();
         }
 
-        assertThat(world.time("select sent_at from {schema}.archive")).isAfter(whileOpen).isBefore(seal());
+        assertThat(world.time("select sent_at from {schema}.archive"))
+                .isAfter(whileOpen)
+                .isBefore(seal());
     }
 
     @Test
@@ -61,7 +63,8 @@ class ArchiveTest {
         var page = world.store().archive().list(new ArchiveRecords.Source("e", "q"), Instant.EPOCH, seal());
 
         assertThat(page.rows()).isEmpty();
-        assertThat(world.count("select count(*) from {schema}.archive where body is null")).isOne();
+        assertThat(world.count("select count(*) from {schema}.archive where body is null"))
+                .isOne();
     }
 
     @Test
@@ -83,7 +86,8 @@ class ArchiveTest {
             boolean isBusy = true;
             while (isBusy) isBusy = world.store().archive().upkeep();
             world.execute("vacuum {schema}.archive");
-            assertThat(world.count("select pg_total_relation_size('{schema}.archive')")).isLessThan(settings.mostBytes());
+            assertThat(world.count("select pg_total_relation_size('{schema}.archive')"))
+                    .isLessThan(settings.mostBytes());
         }
 
         assertThat(world.count("select count(*) from {schema}.archive")).isGreaterThan(8_000);

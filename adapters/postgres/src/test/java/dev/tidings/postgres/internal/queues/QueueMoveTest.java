@@ -35,5 +35,4 @@ class QueueMoveTest {
             world.execute("drop schema " + schema + " cascade");
         }
     }
-
 }

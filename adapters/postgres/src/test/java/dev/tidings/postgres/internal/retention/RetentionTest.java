@@ -215,6 +215,7 @@ class RetentionTest {
         await().until(() -> services.ends().size() == 1);
         world.execute("""
             update {schema}.saga set id = '{id}', changed_at = now() - interval '59 days';
+            delete from {schema}.inbox where consumer = 'saga.order';
             update {schema}.saga_transition set saga = '{id}';
             update {schema}.saga_participation set saga = '{id}'""".replace("{id}", idFrom(60)));
         return orders;

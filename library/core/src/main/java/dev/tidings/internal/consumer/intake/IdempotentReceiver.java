@@ -257,10 +257,11 @@ public final class IdempotentReceiver implements Deduplication {
     }
 
     private Admission skipDuplicate(InboundMessage inbound, Message<?> message) throws Exception {
+        boolean isSettled = copies.settle(inbound);
         // The publisher's archive may have only this later copy, so the inbox must remember as long.
         if (!message.time().equals(TimeOrderedIds.timeOf(message.id())))
             unitOfWork.bookkeeping().call(null, tx -> memory.note(tx.connection(), queue, List.of(message)));
-        if (copies.settle(inbound)) log.info("duplicate skipped, {}; the message has taken effect", message);
+        if (isSettled) log.info("duplicate skipped, {}; the message has taken effect", message);
         else logTakenOver(message);
         return Admission.DUPLICATE;
     }

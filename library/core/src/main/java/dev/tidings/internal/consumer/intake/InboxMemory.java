@@ -6,6 +6,7 @@ import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.inbox.SlowestPartition;
 import dev.tidings.internal.run.RunMark;
 import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import java.sql.Connection;
@@ -13,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The inbox with its reader and its keeper, which all consumers share. */
 public record InboxMemory(LinkedInbox inbox, SharedInboxQuery looks, InboxKeeper keeper, Environment environment) {
@@ -28,13 +30,28 @@ public record InboxMemory(LinkedInbox inbox, SharedInboxQuery looks, InboxKeeper
     }
 
     /** Adds the keys that the inbox lacks. Returns false if it had one of them. */
-    public boolean note(Connection transaction, String queue, List<Message<?>> messages) throws SQLException {
+    boolean note(Connection transaction, String queue, List<Message<?>> messages) throws SQLException {
+        return inbox.add(transaction, keysOf(queue, messages), marksOf(messages));
+    }
+
+    /** Notes messages whose copies may be handled too. The store may send that with the commit. */
+    public void noteReceipts(Connection transaction, String queue, List<Message<?>> messages) throws SQLException {
+        LastWrites.held(transaction, () -> {
+            inbox.addReceipts(transaction, keysOf(queue, messages), marksOf(messages));
+            return messages;
+        });
+    }
+
+    private List<InboxKey> keysOf(String queue, List<Message<?>> messages) {
+        return messages.stream().map(each -> keyOf(queue, each)).toList();
+    }
+
+    private static Map<String, String> marksOf(List<Message<?>> messages) {
         var marks = new HashMap<String, String>();
         for (var each : messages) {
             var mark = RunMark.on(each);
             if (mark != null) marks.put(each.id(), mark.toString());
         }
-        return inbox.add(
-                transaction, messages.stream().map(each -> keyOf(queue, each)).toList(), marks);
+        return marks;
     }
 }

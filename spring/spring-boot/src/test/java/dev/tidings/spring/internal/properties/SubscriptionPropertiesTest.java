@@ -61,7 +61,8 @@ class SubscriptionPropertiesTest {
     @Test
     void each_setting_takes_a_value_of_its_type() {
         assertThat(settings)
-                .allSatisfy((name, setting) -> assertThat(with(name, name.equals("heal") ? "false" : String.valueOf(SAMPLES.get(typeOf(setting)))))
+                .allSatisfy((name, setting) -> assertThat(with(
+                                name, name.equals("heal") ? "false" : String.valueOf(SAMPLES.get(typeOf(setting)))))
                         .as(name)
                         .isNotEqualTo(effectOf(Subscription.of("mails"))));
     }
