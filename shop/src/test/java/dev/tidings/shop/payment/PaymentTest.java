@@ -93,7 +93,7 @@ class PaymentTest {
         await().until(() -> world.count("payment_service_tidings.unhandled where state = 'DEAD' and subject = '" + order
                         + "' and detail like '%amount must be a whole number%'")
                 == 1);
-        world.execute("delete from payment_service_tidings.unhandled where subject = '" + order + "'");
+        forgetDeadLetters();
     }
 
     @Test
@@ -108,7 +108,7 @@ class PaymentTest {
                         .path("payment.commands.queue")
                         .asString())
                 .isEqualTo("CLOSED");
-        world.execute("delete from payment_service_tidings.unhandled where state = 'DEAD'");
+        forgetDeadLetters();
     }
 
     private void command(String what, String more) throws Exception {
@@ -130,5 +130,13 @@ class PaymentTest {
         for (var entry : Http.get(world.http(Part.GATEWAY, "/books")).json().path("entries"))
             if (entry.path("key").asString("").equals(order)) return entry;
         return JsonMapper.shared().missingNode();
+    }
+
+    /** Without its key in the inbox, healing would bring a deleted letter back. */
+    private void forgetDeadLetters() throws Exception {
+        world.execute("""
+            with gone as (delete from payment_service_tidings.unhandled where state = 'DEAD' returning *)
+            insert into payment_service_tidings.inbox (consumer, source, id, time)
+            select queue, source, message_id, time from gone where message_id is not null""");
     }
 }

@@ -55,6 +55,11 @@ public final class Harbour implements AfterEachCallback {
                 .withBean("broker", Broker.class, broker::connect);
     }
 
+    /** For tests that delete failed or handled messages, which healing would bring back. */
+    public ApplicationContextRunner applicationWithoutHealing() {
+        return application().withPropertyValues("tidings.store.heal=false");
+    }
+
     public <T extends Record> Message<T> publish(T event) {
         return outside.publisher().publish(event);
     }

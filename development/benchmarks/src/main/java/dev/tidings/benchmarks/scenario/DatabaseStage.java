@@ -208,8 +208,12 @@ public final class DatabaseStage implements AutoCloseable {
         tidy("bench.account");
     }
 
-    /** Otherwise the next event of a subject would wait for one that an emptied inbox has lost. */
+    /** Otherwise a queue would wait for the events that an emptied inbox has lost, and would fetch them. */
     private void forgetLinks() throws SQLException {
+        execute("""
+            do $$ begin
+                execute (select 'truncate ' || string_agg(oid::regclass::text, ', ') from pg_class where relname = 'archive');
+            end $$""");
         execute("delete from tidings.outbox_subject");
         tidy("tidings.outbox_subject");
     }

@@ -54,8 +54,7 @@ class RecordedQueuesTest {
             assertThat(parts.operator().doctor("--schema", schema).findings("queue-unconsumed"))
                     .containsExactlyInAnyOrder(
                             "error queue-unconsumed queue mayfly.queue: no consumer; waiting messages: 100",
-                            "error queue-unconsumed queue saga.mayfly: no consumer; waiting messages: 100",
-                            "warning queue-unconsumed queue saga.mayfly.1.replies: no consumer; the queue is empty");
+                            "error queue-unconsumed queue saga.mayfly: no consumer; waiting messages: 100");
 
             for (var queue : List.of("mayfly.queue", "saga.mayfly", "saga.mayfly.1.replies")) {
                 channel.queueDelete(queue);

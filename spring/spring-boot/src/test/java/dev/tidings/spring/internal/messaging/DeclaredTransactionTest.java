@@ -79,7 +79,7 @@ class DeclaredTransactionTest {
     }
 
     private List<String> deadLettersOf(Class<?> handlers, List<? extends Record> events) {
-        database.under(harbour.application(), 6)
+        database.under(harbour.applicationWithoutHealing(), 6)
                 .withBean(handlers)
                 .withPropertyValues("seconds=1")
                 .withBean(

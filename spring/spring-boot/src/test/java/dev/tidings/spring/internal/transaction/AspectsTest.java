@@ -182,7 +182,7 @@ class AspectsTest {
     }
 
     private ApplicationContextRunner application(Class<?> handler) {
-        return database.under(harbour.application(), 6)
+        return database.under(harbour.applicationWithoutHealing(), 6)
                 .withUserConfiguration(Aspects.class, Berths.class, handler)
                 .withBean(TidingsListener.class, () -> new TidingsListener() {
                     @Override

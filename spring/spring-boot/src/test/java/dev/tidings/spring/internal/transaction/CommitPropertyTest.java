@@ -131,7 +131,7 @@ class CommitPropertyTest {
     private void inSpring(Style style, Subscription alone, Subscription together) {
         var multicaster = new SimpleApplicationEventMulticaster();
         multicaster.setErrorHandler(failure -> {});
-        var application = database.under(harbour.application(), POOL)
+        var application = database.under(harbour.applicationWithoutHealing(), POOL)
                 .withBean("applicationEventMulticaster", SimpleApplicationEventMulticaster.class, () -> multicaster)
                 .withUserConfiguration(Aspects.class)
                 .withBean(Methods.class, () -> new Methods(this))

@@ -58,7 +58,7 @@ class FailedStatementTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_transaction_does_not_report_a_lost_message_as_scheduled(boolean isPlain) {
-        var application = database.under(harbour.application(), 4);
+        var application = database.under(harbour.applicationWithoutHealing(), 4);
         Tidings.Work work = tx -> {
             tx.schedule(Duration.ZERO, new LogWritten("lost"));
             swallowError(tx.connection());
@@ -71,7 +71,7 @@ class FailedStatementTest {
 
     @Test
     void a_savepoint_that_one_statement_has_moved_keeps_the_messages_before_it() {
-        database.under(harbour.application(), 4).run(context -> {
+        database.under(harbour.applicationWithoutHealing(), 4).run(context -> {
             context.getBean(Tidings.class).inTransaction(tx -> {
                 try (var statement = tx.connection().createStatement()) {
                     statement.execute("savepoint a");
@@ -88,7 +88,7 @@ class FailedStatementTest {
     }
 
     private List<String> deadLettersOf(Subscription handler) {
-        database.under(harbour.application(), 4)
+        database.under(harbour.applicationWithoutHealing(), 4)
                 .withBean(Subscription.class, () -> handler.retry(Backoff.none()))
                 .run(context -> {
                     database.run("delete from tidings.unhandled");

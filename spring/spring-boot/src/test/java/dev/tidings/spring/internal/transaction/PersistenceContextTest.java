@@ -266,7 +266,7 @@ class PersistenceContextTest {
     }
 
     private ApplicationContextRunner application() {
-        return Ledger.withJpa(database.under(harbour.application(), 6));
+        return Ledger.withJpa(database.under(harbour.applicationWithoutHealing(), 6));
     }
 
     private void run(ApplicationContextRunner application, Consumer<ApplicationContext> test) {

@@ -188,7 +188,7 @@ class RollbacksTest {
     }
 
     private ApplicationContextRunner application(boolean isPlain) {
-        var application = database.under(harbour.application(), 6);
+        var application = database.under(harbour.applicationWithoutHealing(), 6);
         return isPlain ? application.withUserConfiguration(SharedPoolTest.PlainTransactions.class) : application;
     }
 }
