@@ -111,7 +111,7 @@ class BatchesTest {
         });
 
         assertThat(stage.begun()).extracting(each -> each.bell().time()).containsExactly(0, 1, 2, 3);
-        assertThat(transactions()).as("two, and the note of the copy").isEqualTo(3);
+        assertThat(transactions()).isEqualTo(2);
     }
 
     @Test
@@ -127,7 +127,7 @@ class BatchesTest {
         });
 
         assertThat(stage.begun()).extracting(each -> each.bell().time()).containsExactly(7, 0, 1, 2, 3);
-        assertThat(transactions()).as("three, and the note of the copy").isEqualTo(4);
+        assertThat(transactions()).isEqualTo(3);
     }
 
     @Test

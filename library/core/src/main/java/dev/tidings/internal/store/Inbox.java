@@ -58,7 +58,7 @@ public interface Inbox {
     /** Returns whether a consumer has an entry whose mark names a run. */
     boolean hasNamedRuns(String consumer) throws SQLException;
 
-    /** Returns the keys whose messages it knows only with times that are further away than the tolerance. */
+    /** Returns the keys whose messages it knows with a time that is further away than the tolerance. */
     List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException;
 
     /**

@@ -37,6 +37,7 @@ final class Witness implements Wiring, SimulatedStore.Commits {
     private final Bypasses bypasses;
     private final Set<String> delivered = new HashSet<>();
     private final Set<MessageIdentity> looked = new LinkedHashSet<>();
+    private final Set<MessageIdentity> receipted = new HashSet<>();
     private final Map<MessageIdentity, Integer> effects = new HashMap<>();
     private final List<Message<?>> published = new ArrayList<>();
 
@@ -65,7 +66,7 @@ final class Witness implements Wiring, SimulatedStore.Commits {
         for (var key : looked) {
             int times = effects.getOrDefault(key, 0);
             if (times > 1) return Optional.of(named(key) + " took effect " + times + " times");
-            if (times == 0 && !dead.contains(key.consumer() + " " + key.id()) && !waitsBehind(blocked, key))
+            if (times == 0 && !receipted.contains(key) &&  !dead.contains(key.consumer() + " " + key.id()) && !waitsBehind(blocked, key))
                 return Optional.of(named(key) + " took no effect and is not a dead letter");
         }
         for (var message : published)
@@ -142,6 +143,7 @@ final class Witness implements Wiring, SimulatedStore.Commits {
 
             @Override
             public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+                for (var each : keys) receipted.add(MessageIdentity.of(each));
                 sound.addReceipts(transaction, keys, marks);
             }
 

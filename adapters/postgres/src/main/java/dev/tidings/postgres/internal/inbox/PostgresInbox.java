@@ -56,7 +56,7 @@ public final class PostgresInbox implements Inbox {
     private static final String FROM_ANOTHER_TIME = """
         select k.position
           from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[]) with ordinality k(consumer, source, id, time, position)
-         where (select min(abs(extract(epoch from i.time - k.time))) from {schema}.inbox i
+         where (select max(abs(extract(epoch from i.time - k.time))) from {schema}.inbox i
                  where (i.consumer, i.source, i.id) = (k.consumer, k.source, k.id) and i.time <> 'epoch') > ?""";
 
     /** The expressions are those of the index {@code inbox_run}. */

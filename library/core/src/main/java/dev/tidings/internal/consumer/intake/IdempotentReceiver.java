@@ -260,7 +260,10 @@ public final class IdempotentReceiver implements Deduplication {
         boolean isSettled = copies.settle(inbound);
         // The publisher's archive may have only this later copy, so the inbox must remember as long.
         if (!message.time().equals(TimeOrderedIds.timeOf(message.id())))
-            unitOfWork.bookkeeping().call(null, tx -> memory.note(tx.connection(), queue, List.of(message)));
+            unitOfWork.bookkeeping().call(null, tx -> {
+                memory.noteReceipts(tx.connection(), queue, List.of(message));
+                return message;
+            });
         if (isSettled) log.info("duplicate skipped, {}; the message has taken effect", message);
         else logTakenOver(message);
         return Admission.DUPLICATE;

@@ -176,6 +176,11 @@ public final class SimulatedStore extends ForwardingStore {
             }
 
             @Override
+            public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+                inbox.addReceipts(transaction, keys, marks);
+            }
+
+            @Override
             public List<Marked> markedWith(String consumer, Collection<String> origins) throws SQLException {
                 return inbox.markedWith(consumer, origins);
             }
