@@ -45,7 +45,8 @@ public final class RestoredShop {
         sent.clear();
         database.execute("""
                 update orders.archive set sent_at = sent_at - interval '10 minutes', created_at = created_at - interval '10 minutes';
-                update orders.archive_type set first = first - interval '10 minutes';
+                insert into orders.archive_type select exchange, '', type, min(sent_at) from orders.archive group by exchange, type
+                    on conflict (exchange, queue, type) do update set first = excluded.first;
                 insert into orders.archive_reader
                 select queue, exchange, routing_key, now() - interval '1 minute' from emails.service_binding where queue = 'email.receipt.queue'
                     on conflict (queue, exchange, pattern) do update set reached = excluded.reached;
