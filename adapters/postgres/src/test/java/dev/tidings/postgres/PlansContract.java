@@ -194,7 +194,9 @@ interface PlansContract {
         }
         assertThat(names)
                 .containsExactly(
-                        "archive_copy", "archive_enter", "archive_erase",
+                        "archive_copy",
+                        "archive_enter",
+                        "archive_erase",
                         "event_projection_claim",
                         "event_projection_define",
                         "event_projection_hold",
@@ -213,7 +215,10 @@ interface PlansContract {
                         "outbox_linked_headers",
                         "outbox_lock_subjects",
                         "outbox_obstacle",
-                        "queue_begin", "queue_server", "queue_take_turns", "queue_unbound",
+                        "queue_begin",
+                        "queue_server",
+                        "queue_take_turns",
+                        "queue_unbound",
                         "queue_used_bindings",
                         "saga_begin",
                         "saga_event_keep",

@@ -145,7 +145,8 @@ public final class LinkedInbox implements Inbox {
     }
 
     @Override
-    public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+    public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+            throws SQLException {
         inbox.addReceipts(transaction, ofEachQueue(keys), marks);
     }
 

@@ -45,7 +45,8 @@ public interface Inbox {
     boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException;
 
     /** Adds the keys that it lacks. A known key does not keep the transaction from its commit. */
-    default void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+    default void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+            throws SQLException {
         add(transaction, keys, marks);
     }
 

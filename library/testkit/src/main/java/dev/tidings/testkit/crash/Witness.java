@@ -66,7 +66,10 @@ final class Witness implements Wiring, SimulatedStore.Commits {
         for (var key : looked) {
             int times = effects.getOrDefault(key, 0);
             if (times > 1) return Optional.of(named(key) + " took effect " + times + " times");
-            if (times == 0 && !receipted.contains(key) &&  !dead.contains(key.consumer() + " " + key.id()) && !waitsBehind(blocked, key))
+            if (times == 0
+                    && !receipted.contains(key)
+                    && !dead.contains(key.consumer() + " " + key.id())
+                    && !waitsBehind(blocked, key))
                 return Optional.of(named(key) + " took no effect and is not a dead letter");
         }
         for (var message : published)
@@ -142,7 +145,8 @@ final class Witness implements Wiring, SimulatedStore.Commits {
             }
 
             @Override
-            public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+            public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+                    throws SQLException {
                 for (var each : keys) receipted.add(MessageIdentity.of(each));
                 sound.addReceipts(transaction, keys, marks);
             }

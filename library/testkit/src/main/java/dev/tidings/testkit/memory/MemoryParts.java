@@ -94,9 +94,7 @@ final class MemoryParts implements StoreParts {
         this.deadLetters = RecordedDeadLetters.of(new MemoryDeadLetters(database, kept));
         this.retries = new MemoryRetries(database, kept);
         this.pauses = new MemoryPauses(database);
-        sagas.holdTimersWhile(saga -> cursors.holdsTimers(
-                saga,
-                queue -> followers.fetchedBacklog(queue, 1) > 0));
+        sagas.holdTimersWhile(saga -> cursors.holdsTimers(saga, queue -> followers.fetchedBacklog(queue, 1) > 0));
         this.events = new MemoryEvents(database);
         this.projections = new MemoryProjections(database, events);
         this.personalKeys = new MemoryPersonalKeys(database, events);

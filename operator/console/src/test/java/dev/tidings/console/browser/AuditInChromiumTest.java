@@ -16,6 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestConsole.Extension.class)
 class AuditInChromiumTest {
 
+    private static final String QUEUE = "service=" + RestoredShop.EMAILS + "&queue=" + RestoredShop.RECEIPTS;
+
     @Test
     void a_repair_and_a_seek_are_planned_and_carried_out(TestConsole console) {
         var sent = RestoredShop.open(console);
@@ -29,20 +31,15 @@ class AuditInChromiumTest {
         person.open("message?id=4740")
                 .sees("1 message of this story is missing")
                 .check("story-missing");
-        person.open("audit")
-                .submit("tbody .primary")
-                .sees("handles 3 messages again")
-                .check("repair-plan");
+        person.open("audit/repair?" + QUEUE).sees("handles 3 messages again").check("repair-plan");
         person.submit("#start-form .primary").sees("handles 3 messages again");
         await().until(() -> sent.size() == 3);
         person.open("audit")
                 .submit("#again button")
                 .sees("No message is missing")
                 .check("audit-proven");
-        person.open("audit").submit("tbody .quiet").check("seek");
-        person.open("audit/seek?to=now&service=" + RestoredShop.EMAILS + "&queue=" + RestoredShop.RECEIPTS)
-                .sees("gives up each message")
-                .check("seek-plan");
+        person.open("audit/seek?" + QUEUE).check("seek");
+        person.open("audit/seek?to=now&" + QUEUE).sees("gives up each message").check("seek-plan");
         person.submit("#start-form .primary").sees("gives up each message");
 
         console.database().execute("delete from orders.archive where subject = '4701'");

@@ -159,11 +159,13 @@ public final class PostgresInbox implements Inbox {
     }
 
     @Override
-    public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+    public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+            throws SQLException {
         add(transaction, keys, marks, UNLESS_KNOWN);
     }
 
-    private boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks, String ifHeld) throws SQLException {
+    private boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks, String ifHeld)
+            throws SQLException {
         var rows = new ArrayList<InboxKey>(keys.size());
         for (var key : keys) rows.addAll(InboxRows.of(key));
         boolean isOne = rows.size() == 1 && marks.isEmpty();

@@ -176,7 +176,8 @@ public final class SimulatedStore extends ForwardingStore {
             }
 
             @Override
-            public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+            public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+                    throws SQLException {
                 inbox.addReceipts(transaction, keys, marks);
             }
 
