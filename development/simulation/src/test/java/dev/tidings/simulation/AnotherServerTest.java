@@ -2,6 +2,9 @@ package dev.tidings.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.PublishOptions;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.testkit.internal.simulation.PortCalls.Call;
 import dev.tidings.testkit.internal.simulation.PortCalls.Mishaps;
@@ -13,6 +16,7 @@ import dev.tidings.testkit.internal.simulation.Simulation;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.time.Duration;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
 /** Failovers at moments that random schedules rarely hit. */
@@ -57,5 +61,36 @@ class AnotherServerTest {
         service.kill();
 
         assertThat(hasOwner).isTrue();
+    }
+
+    @Test
+    void an_attempt_that_a_failover_has_cut_waits_for_its_lost_predecessor() {
+        var calls = new ArrayList<Integer>();
+        var subscription = Subscription.of("q").on(Happened.class, (message, tx) -> {
+            calls.add(message.data().number());
+            tx.connection(); // begins the transaction
+            if (calls.size() == 1) servers.lag();
+            if (calls.size() == 2) servers.promote();
+        });
+        var service = start(Mishaps.NONE, new Service.Application() {
+            @Override
+            public void configure(Tidings.Builder builder, SimulatedProcess process) {
+                builder.subscribe(subscription);
+            }
+
+            @Override
+            public void run(Tidings tidings) {
+                var options = PublishOptions.none().routingKey("simulation.happened.0");
+                tidings.inTransaction(tx -> {
+                    tx.publish(new Happened("ada", 1), options.subject("ada"));
+                    tx.publish(new Happened("ada", 2), options.subject("ada"));
+                });
+            }
+        });
+
+        simulation.run(() -> calls.size() == 4, 100_000, Duration.ofMinutes(2));
+
+        service.kill();
+        assertThat(calls).containsExactly(1, 2, 1, 2);
     }
 }

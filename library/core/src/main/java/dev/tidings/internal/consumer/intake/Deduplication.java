@@ -60,6 +60,9 @@ public interface Deduplication {
     /** Reports the commit of a message. */
     default void committed(Message<?> message) {}
 
+    /** Reports a failed attempt. Its cause may be a failover that has lost earlier commits too. */
+    default void failed() {}
+
     /** Settles a message whose transaction has given way to another, if there is proof of its effect. */
     default void skipIfHandled(InboundMessage inbound, Message<?> message) throws Exception {
         IdempotentReceiver.logTakenOver(message);

@@ -79,6 +79,9 @@ public final class IdempotentReceiver implements Deduplication {
             other.await();
         try {
             return work.call();
+        } catch (Exception e) {
+            failed();
+            throw e;
         } finally {
             ahead.turnEnded(key.id());
             firstCopies.saw(message);
@@ -247,6 +250,11 @@ public final class IdempotentReceiver implements Deduplication {
         firstCopies.saw(message);
         questions.committed(message);
         memory.keeper().handled(InboxKey.of(queue, message));
+    }
+
+    @Override
+    public void failed() {
+        questions.forgetHandled();
     }
 
     /** A stored message stays unless the inbox has its key: a claim that the transaction did not find proves no effect. */

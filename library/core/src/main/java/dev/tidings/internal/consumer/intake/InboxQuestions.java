@@ -84,6 +84,10 @@ final class InboxQuestions {
         if (predecessors != null) handled.add(message, predecessors.version());
     }
 
+    void forgetHandled() {
+        handled.clear();
+    }
+
     /** Returns the predecessor of an overdue event, if the queue is owed it and the inbox still lacks it. */
     EventLink.@Nullable Entry missingBefore(InboundMessage inbound, Message<?> message) throws InterruptedException {
         var link = order.linkOf(inbound);

@@ -1,6 +1,7 @@
 package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.Message;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** Remembers the last event of each subject that this instance has handled, so that its follower needs no lookup. Thread-safe. */
@@ -11,14 +12,21 @@ final class JustHandled {
     /** By the hash of a subject. A collision of slots costs a lookup. */
     private final AtomicLongArray events = new AtomicLongArray(SLOTS);
 
+    private final AtomicLong clears = new AtomicLong();
+
+    void clear() {
+        clears.incrementAndGet();
+    }
+
     /** @param version an event is forgotten when this changes */
     void add(Message<?> event, long version) {
         var subject = event.subject();
-        if (subject != null) events.set(slotOf(subject), hashOf(event.source().toString(), event.id()) + version);
+        if (subject != null)
+            events.set(slotOf(subject), hashOf(event.source().toString(), event.id()) + version + clears.get());
     }
 
     boolean has(String subject, String source, String id, long version) {
-        return events.get(slotOf(subject)) == hashOf(source, id) + version;
+        return events.get(slotOf(subject)) == hashOf(source, id) + version + clears.get();
     }
 
     private static int slotOf(String subject) {

@@ -109,6 +109,7 @@ public final class BatchRunner {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Throwable e) {
+            parts.deduplication().failed();
             log.info(
                     "batch failed, queue={} messages={}; retry one by one: {}",
                     parts.queue(),
