@@ -8,6 +8,8 @@ import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.SimulatedStore;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +25,10 @@ final class Business {
     private final SendPlan plan;
     private final OrderPlan order;
     private final Map<String, RowLock> locks = new HashMap<>();
-    private int events;
+    private final InstantSource clock;
+
+    /** By the number of the event. */
+    private final List<Instant> began = new ArrayList<>();
 
     /** Each thread waits for a permit of its own, so that a dead one holds up no other. */
     private static final class RowLock {
@@ -35,14 +40,15 @@ final class Business {
         }
     }
 
-    Business(SendPlan plan, OrderPlan order) {
+    Business(SendPlan plan, OrderPlan order, InstantSource clock) {
+        this.clock = clock;
         this.order = order;
         this.plan = plan;
     }
 
     /** Runs one transaction, or two if the caller repeats its message. */
     void publish(Tidings tidings, String subject, SimulatedProcess process) {
-        var event = new Happened(subject, events++);
+        var event = new Happened(subject, nextNumber());
         var options = routed(process.random()).subject(subject);
         if (order.hasRoutes() && process.random().nextInt(3) == 0)
             transact(tidings, subject, process, tx -> tx.publish(new Aside(subject)));
@@ -61,6 +67,16 @@ final class Business {
         }
     }
 
+    private int nextNumber() {
+        began.add(clock.instant());
+        return began.size() - 1;
+    }
+
+    /** Returns a time before the event's row was written. */
+    Instant beganAt(Happened event) {
+        return began.get(event.number());
+    }
+
     private PublishOptions routed(RandomGenerator random) {
         return PublishOptions.none().routingKey("simulation.happened." + (order.hasRoutes() ? random.nextInt(3) : 0));
     }
@@ -68,7 +84,7 @@ final class Business {
     /** Messages without a subject keep the order of their transaction only while nothing fails (ADR 40). */
     private void publishMore(Transaction tx, Happened first, RandomGenerator random) throws SQLException {
         var savepoint = random.nextInt(5) == 0 ? tx.connection().setSavepoint() : null;
-        int number = events++;
+        int number = nextNumber();
         // Without a subject, a joined connection chooses the lane by its identity, which no seed determines.
         // A burst without subjects lets all instances read, which can reorder the first events without a link (ADR 56).
         if (random.nextBoolean() || !order.locksRows() || !order.hasLinks())

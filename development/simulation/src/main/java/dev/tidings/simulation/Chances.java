@@ -1,5 +1,7 @@
 package dev.tidings.simulation;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.tidings.testkit.internal.simulation.PortCalls;
 import dev.tidings.testkit.internal.simulation.PortCalls.Call;
 import dev.tidings.testkit.internal.simulation.PortCalls.Mishaps;
@@ -18,6 +20,7 @@ final class Chances implements Mishaps {
     private final double crash;
     private final double outage;
     private final double pause;
+    private final Map<String, Duration> paused = new HashMap<>();
     private boolean over;
     private int crashes;
     private int mishaps;
@@ -42,6 +45,12 @@ final class Chances implements Mishaps {
     /** Returns the number of all mishaps, including crashes. */
     int mishaps() {
         return mishaps;
+    }
+
+    /** Returns whether the pauses of one of these processes add up to more than this time. */
+    boolean hasPaused(String prefix, Duration time) {
+        return paused.entrySet().stream()
+                .anyMatch(each -> each.getKey().startsWith(prefix) && each.getValue().compareTo(time) > 0);
     }
 
     void crashed() {
@@ -87,7 +96,9 @@ final class Chances implements Mishaps {
 
     private void mayPause(SimulatedProcess process) {
         if (!happens(process, pause)) return;
-        process.pause(Duration.ofMillis(process.world().random().nextInt(100, LONGEST_PAUSE_MILLIS)));
+        var length = Duration.ofMillis(process.world().random().nextInt(100, LONGEST_PAUSE_MILLIS));
+        paused.merge(process.toString(), length, Duration::plus);
+        process.pause(length);
         PortCalls.letOthersRun();
     }
 

@@ -44,6 +44,10 @@ final class DeliverySchedule {
 
     private static final Duration LONGEST_CHAOS = Duration.ofSeconds(20);
     private static final Duration LONGEST_CALM = Duration.ofMinutes(20);
+
+    /** An ask names its start by an age, so a slow first ask moves that start. */
+    private static final Duration LONGEST_ASK = Duration.ofSeconds(10);
+
     private static final int MOST_STEPS = 400_000;
     private static final int MOST_REPLAYS = 20;
     static final int MOST_TRIES = 300;
@@ -67,7 +71,7 @@ final class DeliverySchedule {
     private final ReplicatedStore storeA;
     private final ReplicatedStore storeB;
     private final Set<Received> lostEffects = new HashSet<>();
-    private final Map<String, Instant> committedAt = new LinkedHashMap<>();
+    private final Map<String, Instant> beganAt = new LinkedHashMap<>();
     private final Ledger ledger = new Ledger();
     private final List<Service> services = new ArrayList<>();
     private final ScheduledSubscriber subscriber;
@@ -99,7 +103,6 @@ final class DeliverySchedule {
         this.traffic = new Traffic(sends);
         this.order = OrderPlan.drawn(seed, sends, failovers);
         this.losses = new Losses(seed, sends, order);
-        this.business = new Business(sends, order);
         this.failovers = failovers;
         this.seed = seed;
         this.wiring = wiring;
@@ -107,6 +110,7 @@ final class DeliverySchedule {
         this.plan = SchedulePlan.drawn(lots).fittedTo(sends).fittedTo(order);
         this.batches = BatchPlan.drawn(lots);
         this.simulation = new Simulation(seed);
+        this.business = new Business(sends, order, simulation);
         this.published = new int[plan.publishing()];
         this.publishing = new int[plan.publishing()];
         this.chances = new Chances(plan.crash(), plan.outage(), plan.pause());
@@ -223,8 +227,8 @@ final class DeliverySchedule {
                 if (since == null
                         || start.historyAfter() != null
                         || start.exchange().isEmpty()) continue;
-                committedAt.forEach((id, at) -> {
-                    if (!at.isAfter(since.plusMillis(1))) ledger.unowed(queue, id);
+                beganAt.forEach((id, at) -> {
+                    if (!at.isAfter(since.plus(LONGEST_ASK))) ledger.unowed(queue, id);
                 });
             }
         }
@@ -422,7 +426,7 @@ final class DeliverySchedule {
             switch (message.data()) {
                 case Happened it -> {
                     business.committed(it);
-                    committedAt.put(message.id(), simulation.instant());
+                    beganAt.put(message.id(), business.beganAt(it));
                     ledger.happened(new Ledger.Event(message.id(), it.subject(), it.number()));
                     if (storeA.isLosing()) ledger.lost(message.id());
                 }

@@ -71,9 +71,14 @@ final class Ledger {
     }
 
     boolean isComplete(List<String> queues) {
-        return queues.stream()
-                .allMatch(queue -> owed(queue, effectsOf(queue)).size()
-                        == owed(queue, events).size());
+        for (var queue : queues) {
+            var done = effectsOf(queue);
+            if (done.size() == events.size()) continue;
+            var lost = lostMessages.getOrDefault(queue, Set.of());
+            for (var id : events.keySet())
+                if (!done.containsKey(id) && !lostEvents.contains(id) && !lost.contains(id)) return false;
+        }
+        return true;
     }
 
     /** Returns the events that no failover excuses. */

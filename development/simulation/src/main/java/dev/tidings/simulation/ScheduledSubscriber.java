@@ -24,6 +24,9 @@ final class ScheduledSubscriber {
     /** More than the slowest network needs, and less than the sweep of the store. */
     private static final Duration LONGEST_WAKE_UP = Duration.ofSeconds(5);
 
+    /** The report of an instance that pauses so long may expire. It then counts as dead, and its deliveries as lost. */
+    private static final Duration FROZEN = Duration.ofSeconds(24);
+
     /** The attempts of the backoff, and a margin for deaths that do not count, such as the first one. */
     private static final int MOST_DEATHS = 6;
 
@@ -142,7 +145,7 @@ final class ScheduledSubscriber {
                 && letsHandlersEnd.getAsBoolean()
                 && simulation.now() - before > LONGEST_BETWEEN_TRIES.toNanos())
             ledger.violated(queue + " left " + message.data() + " waiting longer than its backoff");
-        if (expectsNoLoss && message.headers().containsKey(FollowerRecords.FETCHED))
+        if (expectsNoLoss && message.headers().containsKey(FollowerRecords.FETCHED) && !chances.hasPaused("b", FROZEN))
             ledger.violated(queue + " fetched " + message.data() + " without a loss");
         requireNoLostWakeUp(queue, message);
         tx.publish(new Handled(message.data().subject(), queue, message.id()));

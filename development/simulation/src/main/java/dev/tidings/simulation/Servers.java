@@ -2,6 +2,7 @@ package dev.tidings.simulation;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.store.Reservation;
 import dev.tidings.testkit.internal.simulation.Simulation;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.lang.reflect.InvocationHandler;
@@ -78,10 +79,24 @@ final class Servers {
     @Nullable
     Object call(Function<InMemoryStore, ?> target, Method method, Object @Nullable [] arguments) throws Throwable {
         int called = number;
+        var asked = unanswered(method, arguments);
         var answer = callOn(primary(), target, method, arguments);
         requirePrimary(called);
-        if (!lagging) for (var standby : servers.subList(1, servers.size())) callOn(standby, target, method, arguments);
+        if (!lagging)
+            for (var standby : servers.subList(1, servers.size()))
+                callOn(standby, target, method, unanswered(method, asked));
         return answer;
+    }
+
+    /** A server writes its link into a reservation. The next server must not take that for its own. */
+    private static Object @Nullable [] unanswered(Method method, Object @Nullable [] arguments) {
+        if (arguments == null || !method.getName().equals("reserve")) return arguments;
+        var copies = ((List<?>) arguments[1])
+                .stream()
+                        .map(Reservation.class::cast)
+                        .map(each -> new Reservation(each.message(), each.firstTicket(), each.ticket(), each.purpose()))
+                        .toList();
+        return new Object[] {arguments[0], copies};
     }
 
     private @Nullable Object callOn(
