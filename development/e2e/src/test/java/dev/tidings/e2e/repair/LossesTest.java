@@ -6,10 +6,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.ConnectionFactory;
-import dev.tidings.Ordering;
 import dev.tidings.Subscription;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.kafka.SharedKafka;
@@ -17,15 +13,10 @@ import dev.tidings.e2e.repair.Company.Billed;
 import dev.tidings.e2e.repair.Company.Placed;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.operations.subscription.Seek;
-import dev.tidings.rabbitmq.RabbitBroker;
-import dev.tidings.testkit.rabbit.RabbitNode;
-import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,6 +25,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -55,7 +47,9 @@ class LossesTest {
                 .add(
                         "without the rights on RabbitMQ, a service works, and one trouble names them",
                         LossesTest::withoutRights)
-                .add("a queue that is taken over repeats nothing", LossesTest::takeover)
+                .add(
+                        "a queue that is taken over repeats nothing, and does not wait for the old reader's events",
+                        LossesTest::takeover)
                 .add(
                         "in PostgreSQL, a late start and a purge heal, and a second subscriber gets nothing twice",
                         LossesTest::inPostgres)
@@ -102,6 +96,11 @@ class LossesTest {
         mails.stop();
         shop.place(50, 70);
         try (var admin = Admin.create(Map.of("bootstrap.servers", SharedKafka.servers()))) {
+            var answers = new ConfigResource(ConfigResource.Type.TOPIC, "order.events.again");
+            var settings = admin.describeConfigs(List.of(answers)).all().get().get(answers);
+            assertThat(requireNonNull(settings).get("segment.ms").value())
+                    .as("without it, bodies stay for a week")
+                    .isEqualTo("600000");
             var topic = admin.describeTopics(List.of("order.events"))
                     .allTopicNames()
                     .get()
@@ -167,26 +166,27 @@ class LossesTest {
         var vhost = new Vhost(company, ".*");
         var shop = company.open("shop", builder -> builder);
         var taken = new CopyOnWriteArrayList<String>();
+        vhost.declare(MAILS);
         Company.Office mails;
         try (var connection = vhost.connect()) {
             var channel = connection.createChannel();
-            channel.queueDeclare(
-                    MAILS, true, false, false, Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000));
-            channel.queueBind(MAILS, "order.events", "order.placed");
             channel.basicConsume(
                     MAILS,
                     true,
                     (tag, delivery) -> taken.add(delivery.getProperties().getMessageId()),
                     tag -> {});
             shop.place(0, 20);
-            mails = company.open("mails", noting(MAILS).ordered(Ordering.NONE));
+            mails = company.open("mails", noting(MAILS));
+            await().until(() -> channel.consumerCount(MAILS) == 2);
             shop.place(20, 40);
             await().until(() -> taken.size() + mails.effects().size() == 40);
         }
+        shop.place(40, 50);
+        await().until(() -> taken.size() + mails.effects().size() == 50);
         await().until(() -> company.audit().queues().getFirst().completeUntil() != null);
         company.awaitCursors();
 
-        assertThat(mails.effects()).hasSize(40 - taken.size()).hasSizeLessThan(20);
+        assertThat(mails.effects()).hasSize(50 - taken.size()).hasSizeLessThan(30);
     }
 
     private static void newHandler(Company company) throws Exception {
@@ -202,10 +202,12 @@ class LossesTest {
                     IntStream.range(0, 20).forEach(number -> tx.publish(new Billed("c" + number % 5, number))));
             await().until(() -> billing.count("outbox") == 0);
             second.start();
-            await().until(() -> billing.count("queue_cursor where state::text like '%order.billed%'") == 1);
+            // The old version gets some of these, and must hold them back too.
+            billing.place(20, 40);
+            await().until(() -> billing.count("unhandled") + billing.effects().size() >= 20);
             billing.tidings().close();
 
-            billing.awaitEachOnceInOrder(20);
+            billing.awaitEachOnceInOrder(40);
         }
     }
 
@@ -283,46 +285,5 @@ class LossesTest {
         new Seek(mails.service(), MAILS, Instant.now().minus(Duration.ofDays(3)), false).run("ada", "");
 
         mails.awaitEachOnceInOrder(20);
-    }
-
-    /** A vhost of the shared RabbitMQ, which becomes the broker of a company. */
-    private static final class Vhost {
-
-        private final RabbitNode node = RabbitNode.shared();
-        private final String name = "healing-" + UUID.randomUUID();
-        private final URI uri = URI.create("amqp://guest:guest@127.0.0.1:" + node.port() + "/" + name);
-        private final String rights;
-
-        interface Work {
-            void with(Channel channel) throws IOException;
-        }
-
-        Vhost(Company company, String rights) {
-            this.rights = rights;
-            add();
-            company.use(() -> RabbitBroker.builder(uri).build());
-        }
-
-        private void add() {
-            node.ctl("add_vhost", name);
-            node.ctl("set_permissions", "-p", name, "guest", rights, rights, rights);
-        }
-
-        void loseAllData() {
-            node.ctl("delete_vhost", name);
-            add();
-        }
-
-        Connection connect() throws Exception {
-            var factory = new ConnectionFactory();
-            factory.setUri(uri);
-            return factory.newConnection();
-        }
-
-        void with(Work work) throws Exception {
-            try (var connection = connect()) {
-                work.with(connection.createChannel());
-            }
-        }
     }
 }

@@ -27,7 +27,7 @@ public final class KnownCursors {
     private final Map<List<String>, Long> firstAsked = new ConcurrentHashMap<>();
     private volatile boolean isRefused;
 
-    private record Seen(QueueCursors state, Instant databaseTime, long at) {}
+    private record Seen(QueueCursors state, Instant databaseTime, long at, boolean hasOtherReaders) {}
 
     /** @param isCreated tells the queues that this instance has just created on the broker */
     public KnownCursors(Predicate<String> isCreated, Environment environment) {
@@ -35,8 +35,37 @@ public final class KnownCursors {
         this.environment = environment;
     }
 
-    public void saw(QueueCursors state, Instant databaseTime) {
-        byQueue.put(state.queue(), new Seen(state, databaseTime, environment.nanoTime()));
+    /** @param hasOtherReaders whether the broker counts consumers that are no instances of this store */
+    public void saw(QueueCursors state, Instant databaseTime, boolean hasOtherReaders) {
+        byQueue.put(state.queue(), new Seen(state, databaseTime, environment.nanoTime(), hasOtherReaders));
+    }
+
+    /** Returns whether the program from which the queue is taken over still reads it. */
+    public boolean isShared(String queue) {
+        var seen = byQueue.get(queue);
+        return seen != null
+                && seen.hasOtherReaders()
+                && seen.state().heals()
+                && seen.state().starts().stream().allMatch(each -> each.since() == null || each.isUnbound());
+    }
+
+    /** Returns whether that program may have handled a message of this time. The inbox does not know such a message. */
+    public boolean isBeforeTakeover(String queue, Instant time) {
+        var seen = byQueue.get(queue);
+        if (seen == null || !seen.state().heals() || seen.state().past().wasCreated()) return false;
+        for (var start : seen.state().starts())
+            if (!start.isUnbound() && start.since() != null && !start.since().isAfter(time)) return false;
+        return true;
+    }
+
+    /** Returns whether this instance has yet to read what a binding that another version has just added is owed. */
+    public boolean lacksStart(String queue, String exchange, String routingKey, Instant boundAt) {
+        var seen = byQueue.get(queue);
+        return seen != null
+                && !isRefused
+                && seen.state().heals()
+                && seen.databaseTime().isBefore(boundAt.plus(FIRST_ANSWER))
+                && seen.state().starts().stream().noneMatch(each -> each.takes(exchange, routingKey));
     }
 
     /** Sets whether this instance cannot ask. Nothing waits for an answer then. */

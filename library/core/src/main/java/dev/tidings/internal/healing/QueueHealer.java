@@ -47,10 +47,10 @@ final class QueueHealer {
     private final DatabaseClock clock;
     private final Healing.Parts parts;
     private final Map<List<Object>, Ask> due = new LinkedHashMap<>();
+    private final Rounds rounds = new Rounds();
     private @Nullable Stored stored;
     private String server = "";
     private List<String> asksFor = List.of();
-    private @Nullable Instant ownWatermark;
     private @Nullable Instant watermark;
     private boolean hasLooked;
     private boolean suspectsOthers;
@@ -65,10 +65,9 @@ final class QueueHealer {
     /** @param measuredAt a time before the measurement; null if the database's clock is unknown */
     Progress progress(Watermarks.Own own, @Nullable Instant measuredAt, Routing routing) {
         var behind = own.behind();
-        if (!own.isReading()) ownWatermark = null;
-        if (behind != null && measuredAt != null) ownWatermark = measuredAt.minus(behind);
+        var passed = behind == null || measuredAt == null ? null : measuredAt.minus(behind);
         var asks = own.consumers() == null ? List.<String>of() : queue.asksFor(routing);
-        return new Progress(queue.name(), queue.heals(), own.isReading(), asks, ownWatermark);
+        return new Progress(queue.name(), queue.heals(), own.isReading(), asks, passed);
     }
 
     /** Makes the store's state fit this instance. Returns false if another instance has changed it meanwhile. */
@@ -83,6 +82,7 @@ final class QueueHealer {
         var sight = new StartRules.Sight(
                 isCreated, others, !hasLooked, parts.hasRandomIds().test(queue.name()));
         var next = new StartRules(queue, store, builtAt, sight).next();
+        suspectsOthers = seen == Others.SOME;
         if (!write(next)) return false;
         if (before != null
                 && !Objects.equals(before.past().vanishedAt(), next.past().vanishedAt()))
@@ -93,9 +93,8 @@ final class QueueHealer {
                             ? "healing brings its messages back, except those of publishers without Tidings' store"
                             : "its waiting messages are gone, because "
                                     + queue.role().whyNot());
-        suspectsOthers = seen == Others.SOME;
         hasLooked = true;
-        watermark = Watermarks.ofAll(store, queue.name(), own);
+        watermark = rounds.confirm(Watermarks.ofAll(store, queue.name(), own), store, queue.name(), instance);
         asksFor = suspectsOthers ? List.of() : turnsOf(store, instance);
         return true;
     }
@@ -123,7 +122,7 @@ final class QueueHealer {
             if (!parts.store().cursors().write(changed, last == null ? 0 : last.revision(), server)) return false;
             stored = changed;
         }
-        parts.known().saw(next, now);
+        parts.known().saw(next, now, suspectsOthers);
         return true;
     }
 

@@ -19,6 +19,8 @@ import dev.tidings.spi.Environment;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -218,10 +220,18 @@ public final class Predecessors {
         return startOf(event) != null;
     }
 
-    /** Returns whether the event was published before the start of its binding was recorded. */
+    /** Returns whether the event was published before the start of its binding, or before the queue was taken over. */
     boolean isOlderThanBinding(EventLink.Entry event) {
         var start = startOf(event);
-        return start != null && event.stamp() < start.since();
+        return start != null && (event.stamp() < start.since() || isBeforeTakeover(event.stamp()));
+    }
+
+    private boolean isBeforeTakeover(long stamp) {
+        return cursors.isBeforeTakeover(queue, timeOf(stamp));
+    }
+
+    private static Instant timeOf(long stamp) {
+        return Instant.EPOCH.plus(stamp, ChronoUnit.MICROS);
     }
 
     /** Moves the start of a binding back, if it has brought an older event. Call it before that event is handled. */
@@ -247,6 +257,7 @@ public final class Predecessors {
     /** Returns the newest earlier event that the queue may get, or null. */
     @Nullable
     Predecessor of(InboundMessage inbound, EventLink link) {
+        if (cursors.isShared(queue)) return null; // the other program may have it, and does not wait either
         var own = link.own();
         for (var entry : link.earlier()) {
             if (entry.id().equals(own.id()) || routing.mayDrop(entry.exchange())) continue;
@@ -258,20 +269,24 @@ public final class Predecessors {
             // An event that is itself older than the binding shows a backlog, which may hold its predecessor too.
             if (entry.stamp() < start.oldest()
                     && (own.stamp() >= start.since() || inbound.isAfterAllEarlier())
-                    && !mayBeFetched(entry, inbound)) continue;
+                    && !mayBeFetched(entry, start, inbound)) continue;
             var type = types.get(start.binding());
             return new Predecessor(
                     entry,
                     type == null ? "" : type,
-                    type != null && entry.stamp() > start.since() + CLOCKS_DIFFER,
-                    entry.stamp() < start.oldest() ? SHORT_PATIENCE : PATIENCE);
+                    type != null
+                            && entry.stamp() > start.since() + CLOCKS_DIFFER
+                            && !isBeforeTakeover(entry.stamp() - CLOCKS_DIFFER),
+                    entry.stamp() < start.oldest() || isBeforeTakeover(entry.stamp()) ? SHORT_PATIENCE : PATIENCE);
         }
         return null;
     }
 
-    private boolean mayBeFetched(EventLink.Entry event, InboundMessage follower) {
+    private boolean mayBeFetched(EventLink.Entry event, Start start, InboundMessage follower) {
         var publisher = String.valueOf(follower.incoming().properties().appId());
-        return cursors.awaitsHistory(queue, event.exchange(), event.routingKey(), publisher);
+        return cursors.awaitsHistory(queue, event.exchange(), event.routingKey(), publisher)
+                || (!types.containsKey(start.binding())
+                        && cursors.lacksStart(queue, event.exchange(), event.routingKey(), timeOf(start.since())));
     }
 
     /** Returns a number that changes with the starts, as when a person lets the queue handle its events again. */
