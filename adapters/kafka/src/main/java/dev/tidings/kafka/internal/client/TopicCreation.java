@@ -57,6 +57,9 @@ record TopicCreation(Admin admin, int replicas) {
         else wishes.put("flush.messages", "1");
         // Kafka never compacts the newest segment, and each start reads the whole registry.
         if (shape.settings().containsValue("compact")) wishes.put("segment.ms", "14400000");
+        // Kafka deletes a segment only when its newest record has expired.
+        var retention = shape.settings().getOrDefault("retention.ms", "-1");
+        if (!retention.equals("-1")) wishes.put("segment.ms", retention);
         return wishes;
     }
 
