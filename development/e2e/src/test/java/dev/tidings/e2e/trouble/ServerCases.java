@@ -32,7 +32,7 @@ final class ServerCases {
                 BROKER_DISCONNECTED,
                 ward -> cutOff(ward, Protocol.AMQP),
                 LANES_OWNERLESS,
-                ward -> cutOff(ward, Protocol.AMQP),
+                ServerCases::cutOffWithEvent,
                 DATABASE_SILENT,
                 ward -> cutOff(ward, Protocol.POSTGRES),
                 BROKER_REFUSES,
@@ -65,6 +65,12 @@ final class ServerCases {
     }
 
     /** Only this instance loses the server. */
+    private static Remedy cutOffWithEvent(Ward ward) throws Exception {
+        var remedy = cutOff(ward, Protocol.AMQP);
+        ward.publish(new UserCreated("ada"));
+        return remedy;
+    }
+
     private static Remedy cutOff(Ward ward, Protocol protocol) throws Exception {
         int broker = ward.servers().rabbit().port();
         int database = ward.servers().database().port();

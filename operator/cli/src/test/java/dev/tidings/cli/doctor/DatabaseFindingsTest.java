@@ -173,9 +173,7 @@ class DatabaseFindingsTest {
         row(parts, schema, "order.placed", "interval '1 second'", null);
         var waiting = parts.atDatabase().doctor("--schema", schema);
 
-        assertThat(idle.findings())
-                .containsExactly(
-                        "warning lanes-ownerless lanes of " + schema + ": no instance relays; no waiting rows");
+        assertThat(idle.findings()).as("a service that is scaled to zero").isEmpty();
         assertThat(waiting.findings())
                 .containsExactly("error lanes-ownerless lanes of " + schema + ": no instance relays; waiting rows: 1");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.cli.Parts;
 import dev.tidings.cli.UnhandledRows;
+import dev.tidings.internal.cursor.QueueCursors;
 import dev.tidings.internal.retention.ForgottenException;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,17 @@ class UnhandledFindingsTest {
                 .containsExactly(
                         "warning queue-paused queue mails.queue: is paused, so its messages wait: the server moves");
         assertThat(outcome.remedies()).anyMatch(remedy -> remedy.contains("subscriptions resume mails.queue"));
+    }
+
+    @Test
+    void a_queue_that_has_paused_itself_after_a_restore_needs_a_repair(Parts parts) throws SQLException {
+        var rows = UnhandledRows.fresh(parts);
+        parts.execute("insert into %s.subscription_pause (queue, why) values ('mails.queue', '%s')"
+                .formatted(rows.schema(), QueueCursors.RESTORED));
+
+        assertThat(rows.run("doctor", "--json").remedies())
+                .anyMatch(remedy -> remedy.contains("repair mails.queue"))
+                .noneMatch(remedy -> remedy.contains("resume"));
     }
 
     @Test

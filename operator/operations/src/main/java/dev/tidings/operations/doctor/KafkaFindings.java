@@ -38,8 +38,9 @@ record KafkaFindings(KafkaOperations.Queue queue, WatchedQueue watched) {
                 "Raise the topic's retention now, because Kafka also deletes unread records."
                         + " Then start, resume or speed up the subscriber.";
             case RECORDS_LOST ->
-                "The queue goes on without them. Publish them again, or repair the subscriber's data." + " Then run: "
-                        + VERB + "clear-lost " + name;
+                "The events of publishers with Tidings come back by themselves: wait until the audit shows the queue as"
+                        + " complete. For other records, repair the subscriber's data. Then run: " + VERB
+                        + "clear-lost " + name;
             default -> throw new IllegalArgumentException("Kafka does not report " + kind.code());
         };
         var finding = kind == TroubleKind.REPLICAS_FEW || kind == TroubleKind.PARTITIONS_CHANGED

@@ -50,9 +50,7 @@ final class LaneOwners implements Check {
                                 .saying("No instance relays, so "
                                         + Sentences.count(tables.count(pending), "message waits", "messages wait")
                                         + " in the outbox.")
-                        : ownerless(nobody + "; no waiting rows", remedy)
-                                .saying("No instance relays. The outbox is empty.")
-                                .asWarning());
+                        : Finding.note(CODE, about(), nobody + "; no waiting rows"));
     }
 
     private Finding ownerless(String what, String remedy) {

@@ -1,5 +1,6 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.cursor.QueueCursors;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.text.Sentences;
 import dev.tidings.operations.text.Tool;
@@ -22,10 +23,15 @@ record PausedQueues(Tables tables) implements Check {
                                 pause.name(),
                                 "queue " + pause.name(),
                                 "is paused, so its messages wait: " + pause.why(),
-                                "When the reason is gone, run " + Tool.COMMAND + " subscriptions resume " + pause.name()
-                                        + " --schema " + tables.schema())
+                                remedyOf(pause.name(), pause.why()) + " --schema " + tables.schema())
                         .saying("Its messages wait. The reason for the pause is " + Sentences.quoted(pause.why())
                                 + "."))
                 .toList();
+    }
+
+    private static String remedyOf(String queue, String why) {
+        return why.startsWith(QueueCursors.RESTORED)
+                ? "To see what would run again, run " + Tool.COMMAND + " repair " + queue
+                : "When the reason is gone, run " + Tool.COMMAND + " subscriptions resume " + queue;
     }
 }
