@@ -182,12 +182,14 @@ final class Company implements AutoCloseable {
                             each.count("unhandled where state in ('RETRY', 'BEHIND')") + each.count("outbox") == 0));
     }
 
+    void stop() {
+        offices.forEach(Office::stop);
+    }
+
     @Override
     public void close() {
-        for (var office : offices) {
-            office.stop();
-            office.pool.close();
-        }
+        stop();
+        for (var office : offices) office.pool.close();
         queues.close();
     }
 
@@ -277,6 +279,17 @@ final class Company implements AutoCloseable {
             assertThat(cursors.write(
                             new CursorRecords.Stored(older, 1, Instant.EPOCH), stored.revision(), store.server()))
                     .isTrue();
+        }
+
+        /** Waits until one of this service's queues has checked the messages so far. */
+        void awaitCursor(String queue) {
+            var began = Instant.now();
+            await().until(() -> requireNonNull(
+                            service().store().cursors().read().of(queue))
+                    .state()
+                    .bound()
+                    .flatMap(each -> each.positions().values().stream())
+                    .anyMatch(began::isBefore));
         }
 
         List<String> troubles() {

@@ -4,13 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The command-line tool in a process of its own, with the JDBC URLs of several databases. */
-public record Operator(List<String> databases) {
+public record Operator(List<String> databases, Map<String, String> variables) {
+
+    public Operator(List<String> databases) {
+        this(databases, Map.of());
+    }
+
+    Operator on(URI rabbitMq) {
+        return new Operator(databases, Map.of("TIDINGS_BROKER_URI", rabbitMq.toString()));
+    }
 
     record Run(int exitCode, String output) {}
 
@@ -29,6 +39,7 @@ public record Operator(List<String> databases) {
                 .removeIf(name -> name.startsWith("TIDINGS_") || name.equals("JAVA_TOOL_OPTIONS"));
         for (int i = 0; i < databases.size(); i++)
             builder.environment().put("TIDINGS_DATABASE_URL" + (i == 0 ? "" : "_" + (i + 1)), databases.get(i));
+        builder.environment().putAll(variables);
         return builder.start();
     }
 

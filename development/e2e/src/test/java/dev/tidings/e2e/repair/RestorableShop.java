@@ -1,5 +1,9 @@
 package dev.tidings.e2e.repair;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import org.springframework.util.FileSystemUtils;
+import dev.tidings.postgres.PostgresBroker;
+import org.junit.jupiter.api.function.Executable;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -66,6 +70,7 @@ final class RestorableShop implements AutoCloseable {
     private final HttpClient http = closeLater(HttpClient.newHttpClient());
     private final ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
     private String broker = "";
+    private Executable emptying = () -> {};
 
     RestorableShop(Transport transport, Path directory) throws Exception {
         this.transport = transport;
@@ -130,12 +135,13 @@ final class RestorableShop implements AutoCloseable {
 
     private Map<String, String> startBroker() {
         broker = switch (transport) {
-            case RABBITMQ -> closeLater(RabbitNode.start()).uri().toString();
-            case KAFKA ->
-                closeLater(KafkaCluster.at(directory.resolve("kafka"), FreePort::take)
-                                .start())
-                        .bootstrapServers();
-            case POSTGRES -> shared.url();
+            case RABBITMQ -> startRabbit();
+            case KAFKA -> startKafka();
+            case POSTGRES -> {
+                emptying = () -> new JdbcTemplate(shared.dataSource())
+                        .execute("drop schema tidings_broker cascade;" + PostgresBroker.script("tidings_broker"));
+                yield shared.url();
+            }
         };
         return switch (transport) {
             case RABBITMQ -> Map.of("tidings.broker.uri", broker);
@@ -151,6 +157,32 @@ final class RestorableShop implements AutoCloseable {
                         "tidings.broker.postgres.password",
                         shared.password());
         };
+    }
+
+    private String startRabbit() {
+        var node = closeLater(RabbitNode.start());
+        emptying = () -> {
+            node.ctl("delete_vhost", "/");
+            node.ctl("add_vhost", "/");
+            node.ctl("set_permissions", "guest", ".*", ".*", ".*");
+        };
+        return node.uri().toString();
+    }
+
+    private String startKafka() {
+        var home = directory.resolve("kafka");
+        var kafka = closeLater(KafkaCluster.at(home, FreePort::take).start());
+        emptying = () -> {
+            kafka.close();
+            FileSystemUtils.deleteRecursively(kafka.nodes().getFirst().log().resolveSibling("data"));
+            kafka.start();
+        };
+        return kafka.bootstrapServers();
+    }
+
+    /** Lets the broker lose its messages, queues and bindings. */
+    void emptyBroker() {
+        assertDoesNotThrow(emptying);
     }
 
     private synchronized void order(String customer) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Restores two services of the shop and purges a queue, under load and with open sagas. No person helps. */
+/** Restores two services of the shop, purges a queue and empties the broker, under load and with open sagas. No person helps. */
 @Tag("release-large")
 class RestoredShopTest {
 
@@ -71,6 +71,12 @@ class RestoredShopTest {
             shop.awaitMoreOrders(10);
             shop.purge(CHARGES, "payment.commands");
             shop.start(PAYMENTS);
+            shop.awaitMoreOrders(10);
+            shop.stop(EMAILS);
+            shop.awaitMoreOrders(10);
+            shop.emptyBroker();
+            shop.awaitMoreOrders(10);
+            shop.start(EMAILS);
             shop.endLoad();
 
             var known = shop.ask(
