@@ -250,6 +250,23 @@ class PredecessorsTest {
         registry.awaitInOrder(1, 2);
     }
 
+    @Test
+    void an_event_does_not_overtake_a_predecessor_that_comes_just_as_its_wait_ends() {
+        subscriberWithoutRetries(UnaryOperator.identity(), Moved.class);
+        failFirstEvents();
+        var late = publisher.callInTransaction(tx -> tx.publish(new Moved("ada", 1)));
+        publish(publisher, new Moved("ada", 2));
+        awaitStored("BEHIND", 1);
+
+        registry.sql.update(
+                "update %s.unhandled set state = 'RETRY', due_at = now(), leads = true, waits_until = null, predecessor_id = ? where state = 'BEHIND'"
+                        .formatted(registry.name),
+                late.id());
+
+        await().until(() -> registry.count("{schema}.unhandled where state = 'DEAD'") + registry.count("{schema}.effect") == 2);
+        assertThat(registry.effects()).isEmpty();
+    }
+
     private EventLink.Entry moved(long stamp, String id) {
         return new EventLink.Entry(stamp, id, registry.name, "customer.moved");
     }

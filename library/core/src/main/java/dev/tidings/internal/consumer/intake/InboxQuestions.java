@@ -97,7 +97,10 @@ final class InboxQuestions {
         return fromStore(() -> {
             if (predecessor != null) {
                 var sought = Inbox.Sought.of(predecessor.keyIn(memory.inbox(), queue, message.source()));
-                if (memory.looks().look(sought) != DeduplicationResult.UNSEEN) return null;
+                var known = memory.looks().look(sought);
+                // It has come after this event was claimed, so the store can no longer hold this one back.
+                if (known == DeduplicationResult.WAITING) return predecessor.entry();
+                if (known != DeduplicationResult.UNSEEN) return null;
                 if (predecessor.isOwed()) return predecessor.entry();
             }
             predecessors.noteGivenUp(link, message.source());
