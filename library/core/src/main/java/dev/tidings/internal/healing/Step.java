@@ -1,5 +1,6 @@
 package dev.tidings.internal.healing;
 
+import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -244,9 +245,11 @@ final class Step {
                     queue);
         if (stored > 0) parts.healed().accept(queue, stored);
         if (stored > 0 || hasBroughtHistory()) {
-            var passed = next.bound()
+            var positions = next.bound()
                     .filter(each -> each.archive().equals(answer.origin().archive()))
-                    .flatMap(each -> each.positions().values().stream())
+                    .flatMap(each -> each.positions().values().stream());
+            // A message that has waited in the outbox is older than its position, and so may be its followers.
+            var passed = Stream.concat(positions, lacking.stream().map(Answer.Entry::createdAt))
                     .min(Comparator.naturalOrder());
             parts.store().followers().endShortWaits(queue, publishers, EventLink.stampOf(passed.orElseThrow()));
         }

@@ -1,0 +1,93 @@
+package dev.tidings.simulation;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.tidings.PublishOptions;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
+import dev.tidings.eventstore.Projection;
+import dev.tidings.testkit.internal.simulation.PortCalls.Call;
+import dev.tidings.testkit.internal.simulation.PortCalls.Mishaps;
+import dev.tidings.testkit.internal.simulation.ReferenceFormat;
+import dev.tidings.testkit.internal.simulation.Service;
+import dev.tidings.testkit.internal.simulation.SimulatedBroker;
+import dev.tidings.testkit.internal.simulation.SimulatedProcess;
+import dev.tidings.testkit.internal.simulation.Simulation;
+import dev.tidings.testkit.internal.simulation.Wiring;
+import dev.tidings.testkit.memory.InMemoryBroker;
+import java.time.Duration;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.testkit.internal.simulation.SimulatedStore;
+import dev.tidings.testkit.memory.InMemoryStore;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
+
+/** A first deployment at a moment that random schedules excuse. */
+class LateStartTest {
+
+    private final Simulation simulation = new Simulation(1);
+
+    /** Both events wait in the outbox while the subscriber starts. The broker loses the first, and its body takes a second. */
+    @Test
+    void an_event_waits_for_its_lost_predecessor_that_was_archived_after_its_commit() {
+        var handled = new ArrayList<Integer>();
+        var publishers = new ArrayList<SimulatedProcess>();
+        var world = new Service.World(
+                simulation,
+                InMemoryBroker.create(),
+                new ReferenceFormat(),
+                new Mishaps() {
+                    @Override
+                    public void before(SimulatedProcess process, Call call) throws InterruptedException {
+                        if (call.method().equals("bodiesOf")) process.await(new CountDownLatch(1), Duration.ofSeconds(1));
+                    }
+                },
+                SimulatedBroker.Network.PERFECT,
+                Wiring.SOUND,
+                new SimulatedStore.Commits() {
+                    private int sent;
+
+                    @Override
+                    public void published(List<PendingMessage> messages) {
+                        publishers.getFirst().pause(Duration.ofSeconds(2));
+                    }
+
+                    @Override
+                    public boolean loses(OutgoingMessage message) {
+                        return sent++ == 0;
+                    }
+                });
+        var publisher = new Service(world, "a", newStore(), new Service.Application() {
+            @Override
+            public void configure(Tidings.Builder builder, SimulatedProcess process) {
+                publishers.add(process);
+                builder.types(Happened.class);
+            }
+
+            @Override
+            public void run(Tidings tidings) {
+                var options = PublishOptions.none().routingKey("simulation.happened.0").subject("ada");
+                tidings.inTransaction(tx -> {
+                    tx.publish(new Happened("ada", 1), options);
+                    tx.publish(new Happened("ada", 2), options);
+                });
+            }
+        });
+        var subscription = Subscription.of("q").on(Happened.class, (message, tx) -> handled.add(message.data().number()));
+        var subscriber = new Service(world, "b", newStore(), (builder, process) -> builder.subscribe(subscription));
+        publisher.start();
+        simulation.after(Duration.ofSeconds(1), subscriber::start);
+
+        simulation.run(() -> handled.size() == 2, 100_000, Duration.ofMinutes(2));
+
+        publisher.kill();
+        subscriber.kill();
+        assertThat(handled).containsExactly(1, 2);
+    }
+
+    private StoreFixture newStore() {
+        return StoreFixture.of(InMemoryStore.create(simulation));
+    }
+}
