@@ -1,13 +1,13 @@
 package dev.tidings.simulation;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.tidings.testkit.internal.simulation.PortCalls;
 import dev.tidings.testkit.internal.simulation.PortCalls.Call;
 import dev.tidings.testkit.internal.simulation.PortCalls.Mishaps;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import java.sql.SQLNonTransientConnectionException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Random mishaps, until {@link #end}. */
 final class Chances implements Mishaps {
@@ -50,7 +50,8 @@ final class Chances implements Mishaps {
     /** Returns whether the pauses of one of these processes add up to more than this time. */
     boolean hasPaused(String prefix, Duration time) {
         return paused.entrySet().stream()
-                .anyMatch(each -> each.getKey().startsWith(prefix) && each.getValue().compareTo(time) > 0);
+                .anyMatch(each ->
+                        each.getKey().startsWith(prefix) && each.getValue().compareTo(time) > 0);
     }
 
     void crashed() {

@@ -1,28 +1,29 @@
 package dev.tidings.simulation;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
-import dev.tidings.eventstore.Projection;
+import dev.tidings.internal.store.PendingMessage;
+import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.testkit.internal.simulation.PortCalls.Call;
 import dev.tidings.testkit.internal.simulation.PortCalls.Mishaps;
 import dev.tidings.testkit.internal.simulation.ReferenceFormat;
 import dev.tidings.testkit.internal.simulation.Service;
 import dev.tidings.testkit.internal.simulation.SimulatedBroker;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
+import dev.tidings.testkit.internal.simulation.SimulatedStore;
 import dev.tidings.testkit.internal.simulation.Simulation;
+import dev.tidings.testkit.internal.simulation.StoreFixture;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import dev.tidings.testkit.memory.InMemoryBroker;
+import dev.tidings.testkit.memory.InMemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import dev.tidings.internal.store.PendingMessage;
-import dev.tidings.spi.OutgoingMessage;
-import dev.tidings.testkit.internal.simulation.SimulatedStore;
-import dev.tidings.testkit.memory.InMemoryStore;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import dev.tidings.testkit.internal.simulation.StoreFixture;
+import org.junit.jupiter.api.Test;
 
 /** A first deployment at a moment that random schedules excuse. */
 class LateStartTest {
@@ -41,7 +42,8 @@ class LateStartTest {
                 new Mishaps() {
                     @Override
                     public void before(SimulatedProcess process, Call call) throws InterruptedException {
-                        if (call.method().equals("bodiesOf")) process.await(new CountDownLatch(1), Duration.ofSeconds(1));
+                        if (call.method().equals("bodiesOf"))
+                            process.await(new CountDownLatch(1), Duration.ofSeconds(1));
                     }
                 },
                 SimulatedBroker.Network.PERFECT,
@@ -68,14 +70,17 @@ class LateStartTest {
 
             @Override
             public void run(Tidings tidings) {
-                var options = PublishOptions.none().routingKey("simulation.happened.0").subject("ada");
+                var options = PublishOptions.none()
+                        .routingKey("simulation.happened.0")
+                        .subject("ada");
                 tidings.inTransaction(tx -> {
                     tx.publish(new Happened("ada", 1), options);
                     tx.publish(new Happened("ada", 2), options);
                 });
             }
         });
-        var subscription = Subscription.of("q").on(Happened.class, (message, tx) -> handled.add(message.data().number()));
+        var subscription = Subscription.of("q")
+                .on(Happened.class, (message, tx) -> handled.add(message.data().number()));
         var subscriber = new Service(world, "b", newStore(), (builder, process) -> builder.subscribe(subscription));
         publisher.start();
         simulation.after(Duration.ofSeconds(1), subscriber::start);

@@ -263,7 +263,8 @@ class PredecessorsTest {
                         .formatted(registry.name),
                 late.id());
 
-        await().until(() -> registry.count("{schema}.unhandled where state = 'DEAD'") + registry.count("{schema}.effect") == 2);
+        await().until(() ->
+                registry.count("{schema}.unhandled where state = 'DEAD'") + registry.count("{schema}.effect") == 2);
         assertThat(registry.effects()).isEmpty();
     }
 

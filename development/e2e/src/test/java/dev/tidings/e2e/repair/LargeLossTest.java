@@ -40,7 +40,8 @@ class LargeLossTest {
             assertThat(mails.count("effect")).isLessThan(LOST);
             for (int done = 0; done < LOST; done += STEP) {
                 int last = done + STEP - 1;
-                await().pollInterval(Duration.ofMillis(500)).until(() -> mails.count("effect where number = " + last) > 0);
+                await().pollInterval(Duration.ofMillis(500))
+                        .until(() -> mails.count("effect where number = " + last) > 0);
                 assertThat(mails.count("unhandled")).as("stored at once").isLessThan(5 * STEP);
             }
             company.awaitQuiet();

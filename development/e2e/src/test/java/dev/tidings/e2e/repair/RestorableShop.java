@@ -1,12 +1,9 @@
 package dev.tidings.e2e.repair;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import org.springframework.util.FileSystemUtils;
-import dev.tidings.postgres.PostgresBroker;
-import org.junit.jupiter.api.function.Executable;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
@@ -14,6 +11,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.tidings.Pauses;
 import dev.tidings.Tidings;
 import dev.tidings.kafkaserver.KafkaCluster;
+import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.shop.email.EmailService;
 import dev.tidings.shop.gateway.PaymentGateway;
 import dev.tidings.shop.inventory.InventoryService;
@@ -47,7 +45,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.function.Executable;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -17,8 +17,8 @@ class RoundsTest {
     private final Rounds rounds = new Rounds();
 
     private @Nullable Instant round(int now, int watermark, int otherAt, Progress other) {
-        var reports = List.of(
-                new Report("own", at(now), List.of(READING)), new Report("other", at(otherAt), List.of(other)));
+        var reports =
+                List.of(new Report("own", at(now), List.of(READING)), new Report("other", at(otherAt), List.of(other)));
         return rounds.confirm(at(watermark), new Snapshot(at(now), "", List.of(), reports), "q", "own");
     }
 
