@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
@@ -66,6 +67,9 @@ class OtherClustersTest {
             await().untilAsserted(() -> assertThat(service.troubles())
                     .asString()
                     .contains(ledger.name + ".bindings", "min.insync.replicas is 1"));
+            try (var admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+                await().until(() -> admin.listTopics().names().get().contains(ledger.name + ".again"));
+            }
         }
     }
 

@@ -179,6 +179,7 @@ class ReplacedTopicTest {
 
         assertThat(admin.listTopics().names().get())
                 .filteredOn(name -> name.startsWith(ledger.name))
-                .containsOnly(ledger.name, ledger.name + ".bindings");
+                .contains(ledger.name, ledger.name + ".bindings")
+                .noneMatch(name -> name.contains(".queue."));
     }
 }

@@ -37,7 +37,7 @@ public record KafkaSideChannel(Cluster cluster) implements SideChannel {
     private static final Duration POLL = Duration.ofSeconds(1);
 
     /** Nobody reads old records, and an answer may have personal data. */
-    private static final Map<String, String> SETTINGS = Map.of("retention.ms", "600000", "segment.bytes", "52428800");
+    private static final Map<String, String> SETTINGS = Map.of("retention.ms", "600000");
 
     private String topicOf(String exchange) {
         return exchange.equals(ASKS) ? cluster.layout().prefix() + ".asks" : exchange;
