@@ -136,7 +136,7 @@ class UnwillingDatabaseTest {
         assertThat(listed.exitCode()).isEqualTo(1);
         assertThat(listed.err()).contains("Internal error: ").doesNotContain("\tat ");
         assertThat(looked.findings("check-failed")).singleElement().asString().contains("sagas of " + schema);
-        assertThat(looked.findings("lanes-ownerless")).as("the other checks").hasSize(1);
+        assertThat(looked.out()).as("the other checks").contains("lanes of " + schema);
     }
 
     private static void assertRemedy(Operator operator, String schema, String remedy) {

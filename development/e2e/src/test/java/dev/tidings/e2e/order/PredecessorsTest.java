@@ -231,7 +231,7 @@ class PredecessorsTest {
         var lost = publisher.callInTransaction(tx -> tx.publish(new Moved("ada", 0)));
         await().until(() -> registry.count("{schema}_customers.outbox") == 0);
         registry.sql.queryForList("select tidings_broker.drop_queue(?)", registry.queue);
-        var subscriber = registry.subscriber(UnaryOperator.identity(), Moved.class);
+        var subscriber = registry.subscriber(Subscription::withoutHealing, Moved.class);
         publish(publisher, new Moved("ada", 1), new Moved("ada", 2));
         awaitStored("BEHIND", 2);
 
