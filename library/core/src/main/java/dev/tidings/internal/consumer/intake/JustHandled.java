@@ -14,8 +14,9 @@ final class JustHandled {
 
     private final AtomicLong clears = new AtomicLong();
 
+    /** The step is large, because a seek lowers the version by one, and the two must not cancel out. */
     void clear() {
-        clears.incrementAndGet();
+        clears.addAndGet(0x9e3779b97f4a7c15L);
     }
 
     /** @param version an event is forgotten when this changes */
