@@ -45,9 +45,6 @@ final class DeliverySchedule {
     private static final Duration LONGEST_CHAOS = Duration.ofSeconds(20);
     private static final Duration LONGEST_CALM = Duration.ofMinutes(20);
 
-    /** An ask names its start by an age, so a slow first ask moves that start. */
-    private static final Duration LONGEST_ASK = Duration.ofSeconds(10);
-
     private static final int MOST_STEPS = 400_000;
     private static final int MOST_REPLAYS = 20;
     static final int MOST_TRIES = 300;
@@ -228,7 +225,7 @@ final class DeliverySchedule {
                         || start.historyAfter() != null
                         || start.exchange().isEmpty()) continue;
                 beganAt.forEach((id, at) -> {
-                    if (!at.isAfter(since.plus(LONGEST_ASK))) ledger.unowed(queue, id);
+                    if (!at.isAfter(since)) ledger.unowed(queue, id);
                 });
             }
         }

@@ -63,14 +63,22 @@ final class Losses {
 
     SideChannel appliedTo(SideChannel sound) {
         if (letters == 0) return sound;
+        return intercepted(sound, (exchange, deliver) -> {
+            double lot = random.nextDouble();
+            if (lot > letters) deliver.run();
+            if (lot > 1 - letters) deliver.run();
+        });
+    }
+
+    /** @param carrier takes the exchange of each letter, and a call that delivers it */
+    static SideChannel intercepted(SideChannel sound, BiConsumer<String, Runnable> carrier) {
         return new SideChannel() {
             @Override
             public Listener listener(Set<String> exchanges, String key, BiConsumer<String, byte[]> receiver) {
-                return sound.listener(exchanges, key, (exchange, body) -> {
-                    double lot = random.nextDouble();
-                    if (lot > letters) receiver.accept(exchange, body);
-                    if (lot > 1 - letters) receiver.accept(exchange, body);
-                });
+                return sound.listener(
+                        exchanges,
+                        key,
+                        (exchange, body) -> carrier.accept(exchange, () -> receiver.accept(exchange, body)));
             }
 
             @Override

@@ -1,10 +1,12 @@
 package dev.tidings.simulation;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.internal.broker.SideChannel;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.testkit.internal.simulation.PortCalls.Call;
@@ -23,7 +25,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A first deployment at a moment that random schedules excuse. */
 class LateStartTest {
@@ -90,6 +95,76 @@ class LateStartTest {
         publisher.kill();
         subscriber.kill();
         assertThat(handled).containsExactly(1, 2);
+    }
+
+    /** The queue exists already, so it gets no history. The broker loses one event before the start, and one after it. */
+    @ParameterizedTest
+    @CsvSource({"0, 3", "5, 0", "-5, 0"})
+    void neither_a_slow_ask_nor_the_clock_of_the_publisher_moves_a_start(int leadSeconds, int transitSeconds) {
+        var handled = new ArrayList<Integer>();
+        var world = losingAll(Duration.ofSeconds(transitSeconds));
+        var store = InMemoryStore.create(() -> simulation.instant().plusSeconds(leadSeconds));
+        var publisher = new Service(world, "a", StoreFixture.of(store), new Service.Application() {
+            private @Nullable SimulatedProcess running;
+
+            @Override
+            public void configure(Tidings.Builder builder, SimulatedProcess process) {
+                running = process;
+                builder.types(Happened.class);
+            }
+
+            @Override
+            public void run(Tidings tidings) {
+                for (int number = 1; number <= 2; number++) {
+                    var event = new Happened("s" + number, number);
+                    tidings.inTransaction(
+                            tx -> tx.publish(event, PublishOptions.none().routingKey("simulation.happened.0")));
+                    requireNonNull(running).pause(Duration.ofSeconds(2));
+                }
+            }
+        });
+        var subscription = Subscription.of("q")
+                .on(Happened.class, (message, tx) -> handled.add(message.data().number()));
+        var former = new Service(world, "c", newStore(), (builder, process) -> builder.subscribe(subscription));
+        var subscriber = new Service(world, "b", newStore(), (builder, process) -> builder.subscribe(subscription));
+
+        former.start();
+        simulation.after(Duration.ofSeconds(1), former::close);
+        simulation.after(Duration.ofSeconds(10), publisher::start);
+        simulation.after(Duration.ofSeconds(11), subscriber::start);
+        simulation.run(() -> handled.contains(2), 100_000, Duration.ofMinutes(2));
+        publisher.kill();
+        subscriber.kill();
+
+        assertThat(handled).containsExactly(2);
+    }
+
+    private Service.World losingAll(Duration transitOfAsks) {
+        var commits = new SimulatedStore.Commits() {
+            @Override
+            public void published(List<PendingMessage> messages) {}
+
+            @Override
+            public boolean loses(OutgoingMessage message) {
+                return true;
+            }
+
+            @Override
+            public SideChannel sideChannel(SideChannel sound) {
+                return Losses.intercepted(
+                        sound,
+                        (exchange, deliver) -> simulation.after(
+                                exchange.equals(SideChannel.ASKS) ? transitOfAsks : Duration.ZERO, deliver));
+            }
+        };
+        return new Service.World(
+                simulation,
+                InMemoryBroker.create(),
+                new ReferenceFormat(),
+                new Mishaps() {},
+                SimulatedBroker.Network.PERFECT,
+                Wiring.SOUND,
+                commits);
     }
 
     private StoreFixture newStore() {

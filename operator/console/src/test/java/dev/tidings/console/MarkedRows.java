@@ -155,7 +155,7 @@ final class MarkedRows {
                 List.of(Start.pending(MARKUP, MARKUP).from(now, null)),
                 List.of(new Cursor(
                         MARKUP, java.util.UUID.fromString(UUID), List.of(MARKUP), Map.of(MARKUP, now), heard)),
-                new QueueCursors.Past(now, true, now, false, MARKUP, now),
+                new QueueCursors.Past(now, true, now, false, MARKUP, now, null),
                 QueueCursors.Consent.NONE);
     }
 }

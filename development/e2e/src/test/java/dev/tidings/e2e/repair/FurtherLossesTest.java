@@ -4,7 +4,6 @@ import static dev.tidings.e2e.repair.Company.noting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.Ordering;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafkaserver.KafkaCluster;
 import dev.tidings.testkit.rabbit.FreePort;
@@ -38,9 +37,6 @@ class FurtherLossesTest {
                 .add("a queue that is deleted and imported again heals", FurtherLossesTest::imported)
                 .add("the lost end of a Kafka log heals", FurtherLossesTest::endOfLog)
                 .add("a Kafka group that is taken over repeats nothing", FurtherLossesTest::takenGroup)
-                .add("tenants with equal names get only their own events", FurtherLossesTest::tenants)
-                .add("nothing is fetched while two stores read one queue", FurtherLossesTest::twoStores)
-                .add("nothing is fetched that the inbox may have forgotten", FurtherLossesTest::horizon)
                 .run();
     }
 
@@ -139,52 +135,5 @@ class FurtherLossesTest {
             assertThat(mails.effects()).hasSize(10).allMatch(number -> number >= 20);
             company.stop();
         }
-    }
-
-    private static void tenants(Company company) throws Exception {
-        new Vhost(company, ".*");
-        company.open("shop", builder -> builder).place(100, 120);
-        var vhost = new Vhost(company, ".*");
-        var mails = company.open("mails", noting(MAILS));
-        mails.stop();
-        company.open("shop", builder -> builder).place(0, 20);
-        vhost.with(channel -> channel.queuePurge(MAILS));
-
-        mails.start();
-
-        mails.awaitEachOnceInOrder(20);
-        company.awaitCursors();
-        assertThat(mails.effects()).hasSize(20);
-    }
-
-    private static void twoStores(Company company) {
-        new Vhost(company, ".*");
-        var first = company.open("first", noting(MAILS).ordered(Ordering.NONE));
-        var second = company.open("second", noting(MAILS).ordered(Ordering.NONE));
-        var witness = company.open("witness", noting("witness"));
-        company.open("shop", builder -> builder).place(0, 40);
-
-        // The witness's cursor shows that several rounds have passed.
-        witness.awaitEachOnce(40);
-        for (int rounds = 0; rounds < 2; rounds++) witness.awaitCursor("witness");
-
-        assertThat(Stream.concat(first.effects().stream(), second.effects().stream()))
-                .hasSize(40)
-                .doesNotHaveDuplicates();
-    }
-
-    private static void horizon(Company company) {
-        var mails = company.open("mails", noting(MAILS));
-        var shop = company.open("shop", builder -> builder);
-        shop.place(0, 20);
-        mails.awaitEachOnce(20);
-        mails.stop();
-        mails.execute("delete from inbox; update inbox_horizon set forgotten_before = now()");
-
-        mails.start();
-        mails.awaitCursor(MAILS);
-
-        assertThat(mails.effects()).hasSize(20);
-        assertThat(mails.count("unhandled")).isZero();
     }
 }

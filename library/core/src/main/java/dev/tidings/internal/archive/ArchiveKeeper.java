@@ -7,6 +7,9 @@ import dev.tidings.internal.store.ArchiveSettings;
 import dev.tidings.spi.Environment;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +30,7 @@ public final class ArchiveKeeper implements Chore {
     private final Environment environment;
     private volatile @Nullable Report last;
     private volatile Runnable whenReported = () -> {};
+    private Instant vacuumedUntil = Instant.EPOCH;
 
     /**
      * @param view null if another instance answers
@@ -85,10 +89,22 @@ public final class ArchiveKeeper implements Chore {
             var report = reportWithin(EVERY);
             var view = report.view();
             if (view != null && view.isBusy() && records.upkeep()) return BETWEEN_DELETIONS;
+            if (view != null) vacuumAfterDeletions(view);
             return Duration.ofNanos(report.at() + EVERY.toNanos() - environment.nanoTime());
         } catch (UnavailableException e) {
             log.debug("archive not kept: {}", e.getMessage());
             return AFTER_OUTAGE;
         }
+    }
+
+    private void vacuumAfterDeletions(ArchiveRecords.View view) {
+        var deletedUntil = view.types().stream()
+                .map(ArchiveRecords.History::lostUntil)
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder())
+                .orElse(vacuumedUntil);
+        if (deletedUntil.equals(vacuumedUntil)) return;
+        vacuumedUntil = deletedUntil;
+        records.vacuum();
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record QueueCursors(Role role, List<Start> starts, List<Cursor> cursors, Past past, Consent consent) {
 
     /** The beginning of the reason with which a queue pauses itself. */
-    public static final String RESTORED = "its database has gone back in time";
+    public static final String REPEATS = "its handlers may repeat work";
 
     /** After a start on a database that may be another one, stored work waits so long for the answers. */
     public static final Duration AWAITS_ANSWERS = Duration.ofMinutes(1);
@@ -48,6 +48,7 @@ public record QueueCursors(Role role, List<Start> starts, List<Cursor> cursors, 
      * @param hasRandomIds whether a handler has published without stable ids
      * @param server the server of the database at the last look
      * @param arrivedAt when an instance last started on another server
+     * @param returnedAt when the service last started after a time in which the former program may have read the queue
      */
     public record Past(
             Instant recordedAt,
@@ -55,7 +56,8 @@ public record QueueCursors(Role role, List<Start> starts, List<Cursor> cursors, 
             @Nullable Instant vanishedAt,
             boolean hasRandomIds,
             String server,
-            Instant arrivedAt) {}
+            Instant arrivedAt,
+            @Nullable Instant returnedAt) {}
 
     /**
      * A person's last repair or seek. Messages that the queue had passed before then need no further consent.

@@ -30,8 +30,11 @@ record Answer(
         List<Body> bodies,
         List<Entry> later) {
 
-    /** @param begins the archive has each message of the exchange from this position on */
-    record Origin(UUID archive, List<String> publishers, Instant now, Instant begins) {}
+    /**
+     * @param lead how far the ask has said that this clock is ahead
+     * @param begins the archive has each message of the exchange from this position on
+     */
+    record Origin(UUID archive, List<String> publishers, Instant now, Duration lead, Instant begins) {}
 
     /**
      * @param from by pattern, the position after which the list begins
@@ -112,7 +115,7 @@ record Answer(
     byte[] bytes() {
         var out = new WireWriter().source(source).number(version).positions(asked);
         out.uuid(origin.archive()).list(origin.publishers(), WireWriter::text);
-        out.time(origin.now()).time(origin.begins());
+        out.time(origin.now()).duration(origin.lead()).time(origin.begins());
         out.positions(listing.from()).time(listing.until()).flag(listing.hasMore());
         out.list(listing.entries(), (to, each) -> each.writeTo(to)).number(listing.skipped());
         out.time(past.highest()).duration(past.stepBack()).number(past.passedBeyond());
@@ -132,7 +135,7 @@ record Answer(
                         in.source(),
                         (int) in.number(),
                         in.positions(),
-                        new Origin(in.uuid(), in.list(WireReader::text), in.time(), in.time()),
+                        new Origin(in.uuid(), in.list(WireReader::text), in.time(), in.duration(), in.time()),
                         new Listing(in.positions(), in.time(), in.flag(), in.list(Entry::readFrom), in.number()),
                         new Past(in.time(), in.duration(), in.number()),
                         in.list(from -> new Body(from.text(), from.text(), from.optional(Content::readFrom))),

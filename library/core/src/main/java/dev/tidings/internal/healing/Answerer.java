@@ -30,7 +30,7 @@ final class Answerer implements Chore {
     /** The asks within this time share a view of the archive. */
     private static final Duration VIEW_LASTS = Duration.ofSeconds(3);
 
-    /** Its asker has asked again by then, and its ages would name other times. */
+    /** Its asker has asked again by then. */
     private static final Duration ASK_LASTS = Duration.ofSeconds(10);
 
     private final ArchiveKeeper keeper;

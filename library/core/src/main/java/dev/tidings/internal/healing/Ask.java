@@ -3,13 +3,14 @@ package dev.tidings.internal.healing;
 import dev.tidings.internal.store.ArchiveRecords.Source;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue's question about one exchange. It names times by their age, because the two databases have different clocks.
+ * A queue's question about one exchange. Its times are those of the queue's database.
  *
  * @param archive the only archive that must answer; null for all
  * @param version comes back in the answer. It changes with the starts of the queue
@@ -21,16 +22,30 @@ record Ask(
         @Nullable UUID archive,
         int version,
         boolean keepsOrder,
+        Clock clock,
         List<Claim> claims,
         Map<UUID, Map<String, Instant>> positions,
         List<String> wanted) {
 
-    /** A {@code Start}, by the ages of its times. */
+    /** A {@code Start} that has begun. */
     record Claim(
             String pattern,
-            Duration since,
-            Duration eventsSince,
-            @Nullable Duration historyAfter) {}
+            Instant since,
+            Instant eventsSince,
+            @Nullable Instant historyAfter) {}
+
+    /** @param leads by archive, how far its clock has proved to be ahead */
+    record Clock(Instant sentAt, Map<UUID, Duration> leads) {
+
+        Duration leadOf(UUID archive) {
+            return leads.getOrDefault(archive, Duration.ZERO);
+        }
+
+        /** Returns what converts a time to that of an archive. A slow ask looks like a lead, so only a proven one counts. */
+        Duration shiftTo(UUID archive, Instant receivedAt) {
+            return Collections.min(List.of(leadOf(archive), Duration.between(sentAt, receivedAt)));
+        }
+    }
 
     /** @param asker the routing key for the answers */
     record Batch(String asker, List<Ask> asks) {
@@ -50,12 +65,14 @@ record Ask(
 
     private void writeTo(WireWriter out) {
         out.source(source).optional(archive, WireWriter::uuid).number(version).flag(keepsOrder);
+        out.time(clock.sentAt());
+        out.list(clock.leads().entrySet(), (to, each) -> to.uuid(each.getKey()).duration(each.getValue()));
         out.list(
                 claims,
                 (to, claim) -> to.text(claim.pattern())
-                        .duration(claim.since())
-                        .duration(claim.eventsSince())
-                        .optional(claim.historyAfter(), WireWriter::duration));
+                        .time(claim.since())
+                        .time(claim.eventsSince())
+                        .optional(claim.historyAfter(), WireWriter::time));
         out.list(positions.entrySet(), (to, each) -> to.uuid(each.getKey()).positions(each.getValue()));
         out.list(wanted, WireWriter::text);
     }
@@ -66,8 +83,8 @@ record Ask(
                 in.optional(WireReader::uuid),
                 (int) in.number(),
                 in.flag(),
-                in.list(from ->
-                        new Claim(from.text(), from.duration(), from.duration(), from.optional(WireReader::duration))),
+                new Clock(in.time(), in.map(WireReader::uuid, WireReader::duration)),
+                in.list(from -> new Claim(from.text(), from.time(), from.time(), from.optional(WireReader::time))),
                 in.map(WireReader::uuid, WireReader::positions),
                 in.list(WireReader::text));
     }

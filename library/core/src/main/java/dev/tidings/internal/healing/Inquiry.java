@@ -92,7 +92,7 @@ final class Inquiry {
                 ask.source(),
                 ask.version(),
                 asked,
-                new Answer.Origin(view.id(), view.publishers(), now, begins()),
+                new Answer.Origin(view.id(), view.publishers(), now, ask.clock().leadOf(view.id()), begins()),
                 new Answer.Listing(from, until, until.isBefore(view.until()), entries, skipped()),
                 pastAfter(until),
                 bodiesOf(wanted),
@@ -100,14 +100,15 @@ final class Inquiry {
     }
 
     private Debt debtOf(Ask.Claim claim, Instant highest, Instant now) {
-        var since = askedAt.minus(claim.since()).truncatedTo(ChronoUnit.MICROS);
+        var shift = ask.clock().shiftTo(view.id(), askedAt);
+        var since = claim.since().plus(shift).truncatedTo(ChronoUnit.MICROS);
         var history = new HashSet<String>();
-        var eventsSince = askedAt.minus(claim.eventsSince()).truncatedTo(ChronoUnit.MICROS);
+        var eventsSince = claim.eventsSince().plus(shift).truncatedTo(ChronoUnit.MICROS);
         var from = Collections.min(List.of(since, eventsSince));
         for (var each : types) {
             boolean isHistory = claim.historyAfter() != null
                     && each.lostUntil() == null
-                    && each.first().isAfter(askedAt.minus(claim.historyAfter()))
+                    && each.first().isAfter(claim.historyAfter().plus(shift))
                     && !parts.settings().withoutBodies().contains(each.type());
             if (isHistory) history.add(each.type());
             if ((isHistory || each.hasUnrouted()) && !each.first().isAfter(from))

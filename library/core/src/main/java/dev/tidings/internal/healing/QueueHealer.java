@@ -42,11 +42,14 @@ final class QueueHealer {
     /** After a seek, the instances need this time to hold newer events back. */
     private static final Duration AFTER_CONSENT = Duration.ofSeconds(8);
 
+    private static final Duration CLOCKS_AGREE = Duration.ofMillis(100);
+
     final HealedQueue queue;
     private final FetchedMessages fetched;
     private final DatabaseClock clock;
     private final Healing.Parts parts;
     private final Map<List<Object>, Ask> due = new LinkedHashMap<>();
+    private final Map<UUID, Duration> leads = new TreeMap<>();
     private final Rounds rounds = new Rounds();
     private @Nullable Stored stored;
     private String server = "";
@@ -147,20 +150,20 @@ final class QueueHealer {
     }
 
     private Ask ask(QueueCursors state, String exchange, @Nullable UUID archive, List<String> wanted) {
-        var now = clock.now();
         var claims = ownStarts(state)
                 .filter(each -> each.exchange().equals(exchange))
                 .map(each -> new Ask.Claim(
                         each.pattern(),
-                        Duration.between(requireNonNull(each.since()), now),
-                        Duration.between(requireNonNullElse(each.eventsSince(), each.since()), now),
-                        each.historyAfter() == null ? null : Duration.between(each.historyAfter(), now)))
+                        requireNonNull(each.since()),
+                        requireNonNullElse(each.eventsSince(), each.since()),
+                        each.historyAfter()))
                 .toList();
         var positions = new TreeMap<UUID, Map<String, Instant>>();
         for (var each : state.cursors())
             if (each.exchange().equals(exchange)) positions.put(each.archive(), positionsOf(each));
         var source = new Source(exchange, queue.name());
-        return new Ask(source, archive, versionOf(state), fetched.keepsOrder(), claims, positions, wanted);
+        var time = new Ask.Clock(clock.now(), new TreeMap<>(leads));
+        return new Ask(source, archive, versionOf(state), fetched.keepsOrder(), time, claims, positions, wanted);
     }
 
     private Map<String, Instant> positionsOf(@Nullable Cursor cursor) {
@@ -183,6 +186,12 @@ final class QueueHealer {
         if (answer.version() != versionOf(state)
                 || answer.listing().from().isEmpty()
                 || !answer.asked().equals(positionsOf(state.cursorInto(archive, exchange)))) return;
+        var lead = Duration.between(at, answer.origin().now());
+        if (lead.compareTo(answer.origin().lead().plus(CLOCKS_AGREE)) > 0) { // the list has begun before the start
+            leads.put(archive, lead);
+            due.put(List.of(archive, exchange), ask(state, exchange, archive, List.of()));
+            return;
+        }
         var step = new Step(state, answer, at, parts);
         var cursor = step.take(fetched);
         var next = state.with(cursor);

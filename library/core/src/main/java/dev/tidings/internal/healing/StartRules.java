@@ -33,6 +33,7 @@ record StartRules(HealedQueue queue, Snapshot store, Instant builtAt, Sight sigh
     /** The program that has read a queue may come back so long after the takeover. */
     private static final Duration TAKEOVER = Duration.ofDays(1);
 
+    private static final Duration SHORTEST_ROLLBACK = Duration.ofMinutes(1);
     private static final Duration FORGETS_PUBLISHER = Duration.ofDays(30);
 
     /** Who reads the queue besides the instances of this store. */
@@ -80,7 +81,7 @@ record StartRules(HealedQueue queue, Snapshot store, Instant builtAt, Sight sigh
     }
 
     private QueueCursors first() {
-        var past = new Past(store.now(), false, null, false, store.server(), Instant.EPOCH);
+        var past = new Past(store.now(), false, null, false, store.server(), Instant.EPOCH, null);
         return new QueueCursors(queue.role(), List.of(), List.of(), past, Consent.NONE);
     }
 
@@ -94,7 +95,20 @@ record StartRules(HealedQueue queue, Snapshot store, Instant builtAt, Sight sigh
                 sight.isCreated() && !isNew ? store.now() : past.vanishedAt(),
                 past.hasRandomIds() || sight.hasRandomIds(),
                 store.server(),
-                hasArrived ? store.now() : past.arrivedAt());
+                hasArrived ? store.now() : past.arrivedAt(),
+                mayFollowRollback(state) ? store.now() : past.returnedAt());
+    }
+
+    /** The broker cannot tell whether the former program has read the queue while this service was away. */
+    private boolean mayFollowRollback(QueueCursors state) {
+        var past = state.past();
+        if (!sight.isStarting() || sight.isCreated() || past.wasCreated() || past.vanishedAt() != null) return false;
+        var leftAt = state.bound()
+                .map(each -> each.heard().at())
+                .max(Comparator.naturalOrder())
+                .orElse(past.recordedAt());
+        return leftAt.isBefore(past.recordedAt().plus(TAKEOVER))
+                && leftAt.plus(SHORTEST_ROLLBACK).isBefore(store.now());
     }
 
     private boolean isNew(QueueCursors state) {

@@ -136,7 +136,7 @@ final class Step {
 
     /** Counts the messages whose handlers would repeat their mails and payments, if that needs a person. */
     private long repeatsWithoutConsent() {
-        if (!hasGoneBack()) return 0;
+        if (!hasGoneBack()) return takenByFormerProgram();
         long repeats = lacking.stream().filter(Answer.Entry::wasPassed).count();
         boolean isLong = answer.past().stepBack().compareTo(SHORT_STEP_BACK) > 0;
         if (!isLong && !state.past().hasRandomIds()) return 0;
@@ -148,9 +148,28 @@ final class Step {
         return retries == 0 ? 0 : retries + answer.past().passedBeyond();
     }
 
+    /** Bodies come only for messages that have left the broker. */
+    private long takenByFormerProgram() {
+        var past = state.past();
+        var returnedAt = past.returnedAt();
+        if (returnedAt == null || state.consent().at().isAfter(returnedAt)) return 0;
+        if (answer.bodies().isEmpty() && (before == null || before.heard().lacking() == 0)) return 0;
+        return lacking.stream()
+                .filter(each -> !each.wasPassed())
+                .map(each -> own(each.position()))
+                .filter(time -> time.isAfter(past.recordedAt()) && time.isBefore(returnedAt))
+                .count();
+    }
+
     private void pause(long repeats) {
-        var why = QueueCursors.RESTORED + ", and its handlers would run again for " + repeats
-                + " messages. To let them, run: tidings repair " + queue + " --yes";
+        var repair = "tidings repair " + queue + " --yes";
+        var why = QueueCursors.REPEATS
+                + (hasGoneBack()
+                        ? ", because its database has gone back in time. To let them run again for " + repeats
+                                + " messages, run: " + repair
+                        : ", because messages have left the broker while the service was stopped. If another program has"
+                                + " handled them, run: tidings subscriptions seek " + queue + " --to now --yes."
+                                + " Otherwise run: " + repair);
         if (parts.store().pauses().pause(queue, why)) log.error("queue {} has paused itself: {}", queue, why);
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes an ask or an answer. A later release may add values at the end, and must change {@link #FORMAT} otherwise. */
 final class WireWriter {
 
-    static final byte FORMAT = 1;
+    static final byte FORMAT = 2;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 

@@ -33,6 +33,9 @@ public interface ArchiveRecords {
     /** Deletes some old messages, and blanks some erased ones. Returns whether more are due. */
     boolean upkeep();
 
+    /** Frees the space of deleted messages for new ones, if the archive is near its size. It may take seconds. */
+    void vacuum();
+
     /** Adds messages that have bypassed the outbox. */
     void add(List<Direct> messages);
 

@@ -76,6 +76,9 @@ final class MemoryArchive implements ArchiveRecords {
     }
 
     @Override
+    public void vacuum() {} // deleted messages take no space
+
+    @Override
     public boolean upkeep() {
         database.change(() -> {
             var old =

@@ -69,7 +69,7 @@ class UnhandledFindingsTest {
     void a_queue_that_has_paused_itself_after_a_restore_needs_a_repair(Parts parts) throws SQLException {
         var rows = UnhandledRows.fresh(parts);
         parts.execute("insert into %s.subscription_pause (queue, why) values ('mails.queue', '%s')"
-                .formatted(rows.schema(), QueueCursors.RESTORED));
+                .formatted(rows.schema(), QueueCursors.REPEATS));
 
         assertThat(rows.run("doctor", "--json").remedies())
                 .anyMatch(remedy -> remedy.contains("repair mails.queue"))

@@ -90,7 +90,10 @@ public record QueueAudit(
         else if (state.starts().stream().anyMatch(each -> each.since() == null && !each.isUnbound()))
             remarks.add("Healing begins when no other program reads the queue.");
         if (state.lacking() > 0)
-            remarks.add("Its database has gone back in time, and " + Sentences.count(state.lacking(), "message")
+            remarks.add((state.past().returnedAt() == null
+                            ? "Its database has gone back in time, and "
+                            : "Its database has gone back in time, or another program has read it. ")
+                    + Sentences.count(state.lacking(), "message")
                     + " would run again. See: " + Tool.COMMAND + " repair " + state.queue());
         var vanishedAt = state.past().vanishedAt();
         if (vanishedAt != null && vanishedAt.plus(Duration.ofDays(7)).isAfter(subscriber.now()))

@@ -30,7 +30,7 @@ record PausedQueues(Tables tables) implements Check {
     }
 
     private static String remedyOf(String queue, String why) {
-        return why.startsWith(QueueCursors.RESTORED)
+        return why.startsWith(QueueCursors.REPEATS)
                 ? "To see what would run again, run " + Tool.COMMAND + " repair " + queue
                 : "When the reason is gone, run " + Tool.COMMAND + " subscriptions resume " + queue;
     }

@@ -74,7 +74,7 @@ public abstract sealed class CursorChange permits Repair, Seek {
                 if (!bound.store()
                         .cursors()
                         .write(stored, requireNonNull(store.of(queue)).revision(), store.server())) continue;
-                bound.update(END_PAUSE, queue, QueueCursors.RESTORED);
+                bound.update(END_PAUSE, queue, QueueCursors.REPEATS);
                 return 1;
             }
             throw new Refusal("The instances keep changing the cursors of " + queue + ". Try again.");

@@ -55,7 +55,7 @@ class AuditSizeTest {
                 new QueueCursors.Role("mails", null, ""),
                 List.of(Start.pending("orders", "#").from(now, null)),
                 List.of(new Cursor("orders", archive, List.of("urn:shop"), Map.of("#", now), heard)),
-                new QueueCursors.Past(now, true, null, false, store.server(), Instant.EPOCH),
+                new QueueCursors.Past(now, true, null, false, store.server(), Instant.EPOCH, null),
                 QueueCursors.Consent.NONE);
         cursors.write(new CursorRecords.Stored(state, 1, Instant.EPOCH), 0, store.server());
     }

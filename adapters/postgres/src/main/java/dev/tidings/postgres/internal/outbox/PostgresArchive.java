@@ -35,6 +35,13 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
             "select {schema}.archive_report(?, ?, ? * interval '1 ms', ?, ?, ? * interval '1 ms')";
 
     private static final String UPKEEP = "select {schema}.archive_upkeep()";
+
+    /** Autovacuum comes once a minute at best, which is too seldom for a busy archive. Only an owner may vacuum. */
+    private static final String NEEDS_VACUUM = """
+        select pg_total_relation_size(c.oid) > s.most_bytes / 3 * 2 and pg_has_role(c.relowner, 'usage')
+          from pg_class c, {schema}.archive_state s where c.oid = '{schema}.archive'::regclass and s.singleton""";
+
+    private static final String VACUUM = "vacuum (skip_locked) {schema}.archive";
     private static final String NOTE = "select * from {schema}.archive_note(?, ?, ?, ?::timestamptz[])";
     private static final String LIST = "select * from {schema}.archive_list(?, ?, ?::timestamptz, ?::timestamptz, ?)";
 
@@ -74,6 +81,16 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
     @Override
     public boolean upkeep() {
         return rows(UPKEEP, row -> row.getBoolean(1)).getFirst();
+    }
+
+    @Override
+    public void vacuum() {
+        if (!rows(NEEDS_VACUUM, row -> row.getBoolean(1)).contains(true)) return;
+        DatabaseOutage.ask(() -> database.borrow(connection -> {
+            try (var statement = connection.createStatement()) {
+                return statement.execute(schema.in(VACUUM));
+            }
+        }));
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.tidings.postgres.fixtures.World;
 import dev.tidings.spi.OutgoingMessage;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -94,7 +95,8 @@ class PoisonTest {
                 application.subscribe(Subscription.of(QUEUE).retry(SOON).on(Moved.class, this::handle)));
         var body =
                 "{\"specversion\":\"1.0\",\"id\":\"old\",\"source\":\"/test\",\"type\":\"thing.moved\",\"subject\":\"chair\","
-                        + "\"time\":\"2020-01-01T00:00:00Z\",\"data\":{\"thing\":\"chair\",\"number\":\"one\"}}";
+                        + "\"time\":\"" + Instant.now().minus(Duration.ofHours(1))
+                        + "\",\"data\":{\"thing\":\"chair\",\"number\":\"one\"}}";
         var properties = MessageProperties.none().contentType("application/cloudevents+json");
         var stranger = world.broker().connect();
         stranger.start();

@@ -79,13 +79,14 @@ class ArchiveTest {
     void the_archive_stays_below_its_size_and_knows_what_it_has_deleted() throws SQLException {
         var settings = new ArchiveSettings(Duration.ofDays(7), List.of(), 24 << 20);
         report("urn:shop", settings);
+        world.execute("alter table {schema}.archive set (autovacuum_enabled = off)");
 
         for (int thousands = 0; thousands < 50; thousands++) {
             world.execute(THOUSAND);
             seal();
             boolean isBusy = true;
             while (isBusy) isBusy = world.store().archive().upkeep();
-            world.execute("vacuum {schema}.archive");
+            world.store().archive().vacuum();
             assertThat(world.count("select pg_total_relation_size('{schema}.archive')"))
                     .isLessThan(settings.mostBytes());
         }
