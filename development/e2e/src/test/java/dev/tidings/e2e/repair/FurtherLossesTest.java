@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.springframework.util.FileSystemUtils;
 
-/** The cases beyond {@link LossesTest}: further ways to lose messages, and places where healing must fetch nothing. */
+/** The cases beyond {@link LossesTest} and {@link RestraintTest}. */
 @Tag("release-large")
 @Tag("rabbitmq")
 class FurtherLossesTest {

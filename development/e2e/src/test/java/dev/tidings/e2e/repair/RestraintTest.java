@@ -20,9 +20,9 @@ class RestraintTest {
     @TestFactory
     Stream<DynamicTest> no_handler_repeats_what_somebody_has_done() {
         return new Cases()
-                .add("tenants with equal names get only their own events", FurtherLossesTest::tenants)
-                .add("nothing is fetched while two stores read one queue", FurtherLossesTest::twoStores)
-                .add("nothing is fetched that the inbox may have forgotten", FurtherLossesTest::horizon)
+                .add("tenants with equal names get only their own events", RestraintTest::tenants)
+                .add("nothing is fetched while two stores read one queue", RestraintTest::twoStores)
+                .add("nothing is fetched that the inbox may have forgotten", RestraintTest::horizon)
                 .add("after a rollback to the former program, the queue waits for a person", RestraintTest::rollback)
                 .run();
     }
@@ -30,8 +30,8 @@ class RestraintTest {
     private static void rollback(Company company) throws Exception {
         var vhost = new Vhost(company, ".*");
         vhost.declare(MAILS);
-        var shop = company.open("shop", builder -> builder);
         var mails = company.open("mails", noting(MAILS));
+        var shop = company.open("shop", builder -> builder);
         shop.place(0, 10);
         mails.awaitEachOnce(10);
         mails.stop();
