@@ -1,14 +1,11 @@
 package dev.tidings.simulation;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.toCollection;
 
 import dev.tidings.RelaySettings;
 import dev.tidings.Tidings;
-import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
-import dev.tidings.deadletter.WaitingMessage;
 import dev.tidings.internal.broker.SideChannel;
 import dev.tidings.internal.store.Lane;
 import dev.tidings.internal.store.PendingMessage;
@@ -23,17 +20,11 @@ import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,15 +58,12 @@ final class DeliverySchedule {
     private final Failovers failovers;
     private final ReplicatedStore storeA;
     private final ReplicatedStore storeB;
-    private final Set<Received> lostEffects = new HashSet<>();
-    private final Map<String, Instant> beganAt = new LinkedHashMap<>();
     private final Ledger ledger = new Ledger();
+    private final Bookkeeper bookkeeper;
     private final List<Service> services = new ArrayList<>();
     private final ScheduledSubscriber subscriber;
     private final int[] published;
     private final int[] publishing; // the threads of each instance that are not done
-
-    private record Received(String queue, String id) {}
 
     DeliverySchedule(long seed) {
         this(seed, Wiring.SOUND);
@@ -108,6 +96,7 @@ final class DeliverySchedule {
         this.batches = BatchPlan.drawn(lots);
         this.simulation = new Simulation(seed);
         this.business = new Business(sends, order, simulation);
+        this.bookkeeper = new Bookkeeper(ledger, business, losses.isLossy());
         this.published = new int[plan.publishing()];
         this.publishing = new int[plan.publishing()];
         this.chances = new Chances(plan.crash(), plan.outage(), plan.pause());
@@ -115,7 +104,7 @@ final class DeliverySchedule {
         int ofA = failovers == Failovers.NONE ? 0 : random.nextInt(Failovers.MOST + 1);
         int ofB = failovers == Failovers.NONE ? 0 : random.nextInt(ofA == 0 ? 1 : 0, Failovers.MOST + 1);
         this.storeA = new ReplicatedStore(simulation, ofA, random.split(), wiring, (former, promoted) -> {});
-        this.storeB = new ReplicatedStore(simulation, ofB, random.split(), wiring, this::excuseLostMessages);
+        this.storeB = new ReplicatedStore(simulation, ofB, random.split(), wiring, this::failedOver);
         this.subscriber = new ScheduledSubscriber(
                 new ScheduledSubscriber.Plans(seed, plan, batches, sends, order),
                 new ScheduledSubscriber.Surroundings(simulation, chances, ledger, traffic, wiring),
@@ -154,7 +143,11 @@ final class DeliverySchedule {
                 traffic.besides(new SimulatedStore.Commits() {
                     @Override
                     public void published(List<PendingMessage> messages) {
-                        note(messages, format);
+                        for (var each : messages)
+                            bookkeeper.note(
+                                    format.named(each.message().properties().messageId()),
+                                    storeA.isLosing(),
+                                    storeB.isLosing());
                     }
 
                     @Override
@@ -210,26 +203,17 @@ final class DeliverySchedule {
         if (losses.isLossy()) excuseUnowed();
     }
 
-    /**
-     * A crash or a failover may lose the record that a queue is new. It then counts as taken over, and is not owed the
-     * events from before.
-     */
     private void excuseUnowed() {
-        var store = storeB.cursors();
         for (var queue : plan.queues()) {
-            var stored = store.of(subscriber.nameOf(queue));
-            if (stored == null) continue;
-            for (var start : stored.state().starts()) {
-                var since = start.since();
-                if (since == null
-                        || start.historyAfter() != null
-                        || start.exchange().isEmpty()) continue;
-                beganAt.forEach((id, at) -> {
-                    if (!at.isAfter(since)) ledger.unowed(queue, id);
-                });
-            }
+            var stored = storeB.cursors().of(subscriber.nameOf(queue));
+            if (stored != null) bookkeeper.excuseUnowed(queue, stored.state());
         }
         simulation.after(Duration.ofSeconds(5), this::excuseUnowed);
+    }
+
+    private void failedOver(InMemoryStore former, InMemoryStore promoted) {
+        bookkeeper.failedOver(former, promoted);
+        subscriber.forgetDeaths(); // the new server has not counted the last ones
     }
 
     /** Rolls out a version with other names for the queues. It would be refused before the store has recorded the former ones. */
@@ -356,27 +340,6 @@ final class DeliverySchedule {
         return plan.letsHandlersEnd() && storeB.server() == 0;
     }
 
-    /** Excuses the messages that lost commits have handled or stored, except those that the new server has stored. */
-    private void excuseLostMessages(InMemoryStore former, InMemoryStore promoted) {
-        var lost = stored(former);
-        lost.addAll(lostEffects);
-        lost.removeAll(stored(promoted));
-        if (!losses.isLossy()) lost.forEach(each -> ledger.lost(each.queue(), each.id()));
-        lostEffects.clear();
-        // The new server has not counted the last deaths.
-        subscriber.forgetDeaths();
-    }
-
-    private static Set<Received> stored(InMemoryStore server) {
-        return Stream.concat(
-                        server.parts().retries().list(UnhandledFilter.ALL, 0, MOST_TRIES).stream()
-                                .map(WaitingMessage::message),
-                        server.parts().deadLetters().list(UnhandledFilter.ALL, 0, MOST_TRIES).stream()
-                                .map(DeadLetter::message))
-                .map(message -> new Received(message.queue(), requireNonNull(message.id())))
-                .collect(toCollection(HashSet::new));
-    }
-
     private Service.Application publishing(int which) {
         return new Service.Application() {
             private @Nullable SimulatedProcess running;
@@ -415,23 +378,5 @@ final class DeliverySchedule {
         var inLane = name;
         for (int i = 0; Lane.of(inLane, "") != 0; i++) inLane = name + "-" + i;
         return inLane;
-    }
-
-    private void note(List<PendingMessage> messages, ReferenceFormat format) {
-        for (var each : messages) {
-            var message = format.named(each.message().properties().messageId());
-            switch (message.data()) {
-                case Happened it -> {
-                    business.committed(it);
-                    beganAt.put(message.id(), business.beganAt(it));
-                    ledger.happened(new Ledger.Event(message.id(), it.subject(), it.number()));
-                    if (storeA.isLosing()) ledger.lost(message.id());
-                }
-                case Handled it when storeB.isLosing() -> lostEffects.add(new Received(it.queue(), it.cause()));
-                case Handled it -> ledger.handled(it.queue(), it.cause());
-                case Aside _ -> {}
-                default -> throw new IllegalStateException("nobody publishes " + message);
-            }
-        }
     }
 }
