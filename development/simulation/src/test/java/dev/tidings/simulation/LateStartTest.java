@@ -25,6 +25,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,56 +38,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LateStartTest {
 
     private final Simulation simulation = new Simulation(1);
+    private @Nullable SimulatedProcess pausesAtCommit;
 
     /** Both events wait in the outbox while the subscriber starts. The broker loses the first, and its body takes a second. */
     @Test
     void an_event_waits_for_its_lost_predecessor_that_was_archived_after_its_commit() {
         var handled = new ArrayList<Integer>();
-        var publishers = new ArrayList<SimulatedProcess>();
-        var world = new Service.World(
-                simulation,
-                InMemoryBroker.create(),
-                new ReferenceFormat(),
-                new Mishaps() {
-                    @Override
-                    public void before(SimulatedProcess process, Call call) throws InterruptedException {
-                        if (call.method().equals("bodiesOf"))
-                            process.await(new CountDownLatch(1), Duration.ofSeconds(1));
-                    }
-                },
-                SimulatedBroker.Network.PERFECT,
-                Wiring.SOUND,
-                new SimulatedStore.Commits() {
-                    private int sent;
-
-                    @Override
-                    public void published(List<PendingMessage> messages) {
-                        publishers.getFirst().pause(Duration.ofSeconds(2));
-                    }
-
-                    @Override
-                    public boolean loses(OutgoingMessage message) {
-                        return sent++ == 0;
-                    }
-                });
-        var publisher = new Service(world, "a", newStore(), new Service.Application() {
+        var sent = new AtomicInteger();
+        var slowBodies = new Mishaps() {
             @Override
-            public void configure(Tidings.Builder builder, SimulatedProcess process) {
-                publishers.add(process);
-                builder.types(Happened.class);
+            public void before(SimulatedProcess process, Call call) throws InterruptedException {
+                if (call.method().equals("bodiesOf")) process.await(new CountDownLatch(1), Duration.ofSeconds(1));
             }
-
-            @Override
-            public void run(Tidings tidings) {
-                var options = PublishOptions.none()
-                        .routingKey("simulation.happened.0")
-                        .subject("ada");
-                tidings.inTransaction(tx -> {
-                    tx.publish(new Happened("ada", 1), options);
-                    tx.publish(new Happened("ada", 2), options);
-                });
-            }
-        });
+        };
+        var world = world(slowBodies, () -> sent.getAndIncrement() == 0, (exchange, deliver) -> deliver.run());
+        var publisher = publisherOfTwo(world);
         var subscription = Subscription.of("q")
                 .on(Happened.class, (message, tx) -> handled.add(message.data().number()));
         var subscriber = new Service(world, "b", newStore(), (builder, process) -> builder.subscribe(subscription));
@@ -102,7 +71,11 @@ class LateStartTest {
     @CsvSource({"0, 3", "5, 0", "-5, 0"})
     void neither_a_slow_ask_nor_the_clock_of_the_publisher_moves_a_start(int leadSeconds, int transitSeconds) {
         var handled = new ArrayList<Integer>();
-        var world = losingAll(Duration.ofSeconds(transitSeconds));
+        var world = world(
+                new Mishaps() {},
+                () -> true,
+                (exchange, deliver) -> simulation.after(
+                        Duration.ofSeconds(exchange.equals(SideChannel.ASKS) ? transitSeconds : 0), deliver));
         var store = InMemoryStore.create(() -> simulation.instant().plusSeconds(leadSeconds));
         var publisher = new Service(world, "a", StoreFixture.of(store), new Service.Application() {
             private @Nullable SimulatedProcess running;
@@ -139,29 +112,90 @@ class LateStartTest {
         assertThat(handled).containsExactly(2);
     }
 
-    private Service.World losingAll(Duration transitOfAsks) {
+    /** No ask arrives until the follower gives up. Its note is then slower than the predecessor, whose handler is slow too. */
+    @Test
+    void an_event_does_not_overtake_a_predecessor_that_comes_just_as_it_gives_up() {
+        var handled = new ArrayList<Integer>();
+        var givesUp = new AtomicBoolean();
+        var firstRuns = new CountDownLatch(1);
+        var sent = new AtomicInteger();
+        var slowNote = new Mishaps() {
+            @Override
+            public void before(SimulatedProcess process, Call call) throws InterruptedException {
+                if (call.method().equals("pass") && !givesUp.getAndSet(true))
+                    process.await(firstRuns, Duration.ofSeconds(25));
+            }
+        };
+        var world = world(slowNote, () -> sent.getAndIncrement() == 0, (exchange, deliver) -> {
+            if (givesUp.get()) deliver.run();
+        });
+        var publisher = publisherOfTwo(world);
+        var store = newStore();
+        Service.Application handling =
+                (builder, process) -> builder.subscribe(Subscription.of("q").on(Happened.class, (message, tx) -> {
+                    if (message.data().number() == 1) {
+                        firstRuns.countDown();
+                        process.await(new CountDownLatch(1), Duration.ofSeconds(3));
+                    }
+                    handled.add(message.data().number());
+                }));
+        var services = List.of(
+                publisher, new Service(world, "b0", store, handling), new Service(world, "b1", store, handling));
+
+        publisher.start();
+        simulation.after(Duration.ofSeconds(1), services.get(1)::start);
+        simulation.after(Duration.ofSeconds(20), services.get(2)::start);
+        simulation.run(() -> handled.size() == 2, 100_000, Duration.ofMinutes(5));
+        services.forEach(Service::kill);
+
+        assertThat(givesUp).isTrue();
+        assertThat(handled).containsExactly(1, 2);
+    }
+
+    /** Publishes two events of one subject at its start. */
+    private Service publisherOfTwo(Service.World world) {
+        return new Service(world, "a", newStore(), new Service.Application() {
+            @Override
+            public void configure(Tidings.Builder builder, SimulatedProcess process) {
+                pausesAtCommit = process;
+                builder.types(Happened.class);
+            }
+
+            @Override
+            public void run(Tidings tidings) {
+                var options = PublishOptions.none()
+                        .routingKey("simulation.happened.0")
+                        .subject("ada");
+                tidings.inTransaction(tx -> {
+                    tx.publish(new Happened("ada", 1), options);
+                    tx.publish(new Happened("ada", 2), options);
+                });
+            }
+        });
+    }
+
+    private Service.World world(Mishaps mishaps, BooleanSupplier losesNext, BiConsumer<String, Runnable> carrier) {
         var commits = new SimulatedStore.Commits() {
             @Override
-            public void published(List<PendingMessage> messages) {}
+            public void published(List<PendingMessage> messages) {
+                if (pausesAtCommit != null) pausesAtCommit.pause(Duration.ofSeconds(2));
+            }
 
             @Override
             public boolean loses(OutgoingMessage message) {
-                return true;
+                return losesNext.getAsBoolean();
             }
 
             @Override
             public SideChannel sideChannel(SideChannel sound) {
-                return Losses.intercepted(
-                        sound,
-                        (exchange, deliver) -> simulation.after(
-                                exchange.equals(SideChannel.ASKS) ? transitOfAsks : Duration.ZERO, deliver));
+                return Losses.intercepted(sound, carrier);
             }
         };
         return new Service.World(
                 simulation,
                 InMemoryBroker.create(),
                 new ReferenceFormat(),
-                new Mishaps() {},
+                mishaps,
                 SimulatedBroker.Network.PERFECT,
                 Wiring.SOUND,
                 commits);

@@ -36,8 +36,9 @@ class RestraintTest {
         mails.awaitEachOnce(10);
         mails.stop();
         mails.execute("""
-            update queue_cursor set state = jsonb_set(jsonb_set(state, '{cursors}', '[]'), '{past,recordedAt}',
-                                                      to_jsonb(now() - interval '1 hour'))""");
+            update queue_cursor set revision = 1,
+                   state = jsonb_set(jsonb_set(state, '{cursors}', '[]'), '{past,recordedAt}',
+                                     to_jsonb(now() - interval '1 hour'))""");
         shop.place(10, 30);
         vhost.with(channel -> {
             for (int read = 0; read < 20; ) if (channel.basicGet(MAILS, true) != null) read++;

@@ -260,7 +260,7 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
                     row.attempts - 1 - row.ended,
                     isHandled,
                     row.awaitingVersion(now),
-                    row.predecessorId != null && row.failure == null,
+                    row.isOverdue(),
                     row.replays > 0));
         }
         return claims;

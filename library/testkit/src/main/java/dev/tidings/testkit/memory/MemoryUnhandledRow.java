@@ -112,6 +112,12 @@ final class MemoryUnhandledRow {
         return requireNonNull(failure).last();
     }
 
+    /** Returns whether an attempt must first look for the predecessor. A replay goes on without it. */
+    boolean isOverdue() {
+        return predecessorId != null
+                && (failure == null || (failure.reason().equals("predecessor-missing") && replays == 0));
+    }
+
     boolean isSuspect() {
         return attempts > ended;
     }

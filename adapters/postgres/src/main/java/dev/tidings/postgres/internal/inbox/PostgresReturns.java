@@ -39,7 +39,8 @@ public final class PostgresReturns implements Returns {
 
     private static final String CLAIM = """
         select id, claim, attempts, attempts - 1 - ended as deaths, queue, source, message_id, time, type, subject, correlation_id, blocks,
-               publisher, stamp, predecessor_id is not null and reason is null as is_overdue, replays > 0 as is_replayed,
+               publisher, stamp, replays > 0 as is_replayed,
+               predecessor_id is not null and (reason is null or (reason = 'predecessor-missing' and replays = 0)) as is_overdue,
                exchange, routing_key, properties, coalesce(edited_body, body) as body,
                ceil(extract(epoch from clock_timestamp() - awaits_version_since) * 1000)::bigint as awaits_version_ms,
                {schema}.inbox_knows(queue, source, message_id) as handled

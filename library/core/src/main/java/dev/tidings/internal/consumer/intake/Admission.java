@@ -44,14 +44,28 @@ public sealed interface Admission {
         }
     }
 
-    /** No handler runs: the event's predecessor has not come, and nobody has it. */
-    record PredecessorMissing(EventLink.Entry predecessor) implements Admission {
+    /**
+     * No handler runs: the event's wait for its predecessor has ended.
+     *
+     * @param isStored whether that one has come after all, too late for the store to hold this event back
+     */
+    record PredecessorMissing(EventLink.Entry predecessor, boolean isStored) implements Admission {
+
+        private static final int ATTEMPTS = 4;
+        private static final Duration BETWEEN = Duration.ofSeconds(5);
 
         public Failure asFailure(int attempts) {
             var detail = "its predecessor " + LogText.of(predecessor.id()) + ", published at " + predecessor.time()
                     + " with the routing key " + LogText.of(predecessor.routingKey())
-                    + ", has not arrived. To go on without it, replay this event";
-            return new Failure(attempts, "predecessor-missing", detail, null, null, null);
+                    + (isStored ? ", is not done yet" : ", has not arrived")
+                    + ". To go on without it, replay this event";
+            return new Failure(
+                    attempts,
+                    "predecessor-missing",
+                    detail,
+                    null,
+                    null,
+                    isStored && attempts < ATTEMPTS ? BETWEEN : null);
         }
     }
 

@@ -124,8 +124,7 @@ public final class IdempotentReceiver implements Deduplication {
     private Admission admitStored(InboundMessage inbound, Claimed claim, Message<?> message) throws Exception {
         if (isHandled(claim, message)) return skipDuplicate(inbound, message);
         if (questions.isOvertaken(inbound, message)) return Admission.OVERTAKEN;
-        var missing = claim.isOverdue() ? questions.missingBefore(inbound, message) : null;
-        return missing == null ? Admission.HANDLE : new Admission.PredecessorMissing(missing);
+        return claim.isOverdue() ? questions.admitOverdue(inbound, message) : Admission.HANDLE;
     }
 
     /** Returns null unless queues from before or after a split have handled the message. */

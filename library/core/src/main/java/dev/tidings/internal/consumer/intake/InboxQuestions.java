@@ -9,7 +9,6 @@ import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.InboxKey;
 import java.net.URI;
-import org.jspecify.annotations.Nullable;
 
 /** Builds the question to the inbox for each message of one queue, and knows when it needs none. Thread-safe. */
 final class InboxQuestions {
@@ -88,23 +87,27 @@ final class InboxQuestions {
         handled.clear();
     }
 
-    /** Returns the predecessor of an overdue event, if the queue is owed it and the inbox still lacks it. */
-    EventLink.@Nullable Entry missingBefore(InboundMessage inbound, Message<?> message) throws InterruptedException {
+    /** Lets an event go on without its predecessor, unless the queue is owed that one or has just got it. */
+    Admission admitOverdue(InboundMessage inbound, Message<?> message) throws InterruptedException {
         var link = order.linkOf(inbound);
-        if (link == null) return null;
+        if (link == null) return Admission.HANDLE;
         var predecessors = requireNonNull(order.predecessors());
         var predecessor = predecessors.of(inbound, link);
         return fromStore(() -> {
-            if (predecessor != null) {
-                var sought = Inbox.Sought.of(predecessor.keyIn(memory.inbox(), queue, message.source()));
-                var known = memory.looks().look(sought);
-                // It has come after this event was claimed, so the store can no longer hold this one back.
-                if (known == DeduplicationResult.WAITING) return predecessor.entry();
-                if (known != DeduplicationResult.UNSEEN) return null;
-                if (predecessor.isOwed()) return predecessor.entry();
+            if (predecessor == null) {
+                predecessors.noteGivenUp(link, message.source());
+                return Admission.HANDLE;
             }
-            predecessors.noteGivenUp(link, message.source());
-            return null;
+            var sought = Inbox.Sought.of(predecessor.keyIn(memory.inbox(), queue, message.source()));
+            var known = memory.looks().look(sought);
+            if (known == DeduplicationResult.UNSEEN) {
+                if (predecessor.isOwed()) return new Admission.PredecessorMissing(predecessor.entry(), false);
+                predecessors.noteGivenUp(link, message.source());
+                known = memory.looks().look(sought); // one that has come before the note does not find it
+            }
+            return known == DeduplicationResult.WAITING
+                    ? new Admission.PredecessorMissing(predecessor.entry(), true)
+                    : Admission.HANDLE;
         });
     }
 }

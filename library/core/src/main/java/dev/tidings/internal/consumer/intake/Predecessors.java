@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,9 @@ public final class Predecessors {
 
     /** The bindings whose pattern is only the default of their type. Somebody else may bind fewer keys. */
     private final Set<Binding> unnamed = new HashSet<>();
+
+    /** It is held while the store answers. The simulation cannot schedule a thread that waits for a monitor. */
+    private final Lock changing = new ReentrantLock();
 
     private volatile @Nullable Known known;
     private volatile Map<String, Set<String>> families = Map.of();
@@ -132,7 +137,16 @@ public final class Predecessors {
     }
 
     /** Reads the starts again. The binding of another version counts while that version runs. */
-    public synchronized void refresh() throws SQLException {
+    public void refresh() throws SQLException {
+        changing.lock();
+        try {
+            readStarts();
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private void readStarts() throws SQLException {
         long now = environment.nanoTime();
         var stored = records.startsOf(queue);
         var foreign = others.counting(stored.all().stream()
@@ -241,10 +255,15 @@ public final class Predecessors {
         var start = startOf(event);
         if (start == null || event.stamp() >= start.oldest()) return;
         records.received(queue, start.binding(), event.stamp());
-        lower(start.binding(), event.stamp());
+        changing.lock();
+        try {
+            lower(start.binding(), event.stamp());
+        } finally {
+            changing.unlock();
+        }
     }
 
-    private synchronized void lower(Binding binding, long stamp) {
+    private void lower(Binding binding, long stamp) {
         var before = requireNonNull(known);
         var starts = before.starts().stream()
                 .map(each -> each.binding().equals(binding)
