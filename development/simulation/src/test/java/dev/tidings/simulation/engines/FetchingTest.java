@@ -14,6 +14,7 @@ import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.DoorOpened;
 import dev.tidings.simulation.engines.Stage.Instance;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -310,6 +311,30 @@ class FetchingTest {
     private void silenceTheLooks() {
         stage.silence("Pauses.list");
         stage.silence("Inbox.look");
+    }
+
+    /** The first reader wakes without its turn, and the next one waits only until the broker shows no other consumer. */
+    @Test
+    void a_frozen_reader_that_wakes_into_its_stop_keeps_the_order_of_events_without_links() {
+        for (int seed = 1; seed <= 40; seed++) {
+            stage = new Stage(seed);
+            var handled = new ArrayList<Integer>();
+            var subscription = subscription()
+                    .concurrency(1)
+                    .on(
+                            DoorOpened.class,
+                            (message, tx) -> handled.add(message.data().time()));
+            var one = stage.start("one", instance -> subscription);
+            stage.passes(ofSeconds(1));
+            stage.start("two", instance -> subscription);
+            one.freezes(ofSeconds(20));
+            for (int time : upTo(6)) stage.publish(new DoorOpened("north", time));
+
+            one.close();
+            stage.until(() -> handled.size() == 6);
+
+            assertThat(handled).as("seed %d", seed).isEqualTo(upTo(6));
+        }
     }
 
     private Instance start(String name, Subscription subscription, Duration handlerTakes) {

@@ -98,7 +98,7 @@ final class Stage {
                 .source("urn:simulation:others")
                 .broker(broker.connect())
                 .format(format)
-                .types(BellPressed.class, Open.class)
+                .types(BellPressed.class, DoorOpened.class, Open.class)
                 .environment(new SimulatedProcess(simulation, "others", Duration.ZERO))
                 .build();
     }
@@ -204,6 +204,12 @@ final class Stage {
     void publish(BellPressed bell, PublishOptions options) {
         others.start();
         others.publisher().publish(bell, options);
+    }
+
+    /** The publisher has no store, so the event has no link. */
+    void publish(DoorOpened event) {
+        others.start();
+        others.publisher().publish(event);
     }
 
     void send(Open command) {

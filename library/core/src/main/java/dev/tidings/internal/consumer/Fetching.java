@@ -293,8 +293,9 @@ final class Fetching {
         parts.source().stop();
         locked(() -> {
             var wanted = turn.reading();
-            // Events without a link must return together.
-            if (wanted == Reading.IN_TURN && !continuesAs(wanted))
+            // Events without a link must return together. After a lapse, the next reader waits only for the consumer.
+            boolean hasLapsed = wanted == Reading.NONE && reading == Reading.ON_TRIAL;
+            if ((wanted == Reading.IN_TURN || hasLapsed) && !continuesAs(wanted))
                 handOver.held().leave();
             if (!handOver.held().areLeaving()) handOver.stopBegan();
         });
