@@ -114,8 +114,9 @@ final class MemoryUnhandledRow {
 
     /** Returns whether an attempt must first look for the predecessor. A replay goes on without it. */
     boolean isOverdue() {
-        return predecessorId != null
-                && (failure == null || (failure.reason().equals("predecessor-missing") && replays == 0));
+        if (predecessorId == null) return false;
+        if (failure == null) return true;
+        return replays == 0 && Set.of("predecessor-missing", "postponed").contains(failure.reason());
     }
 
     boolean isSuspect() {

@@ -40,7 +40,7 @@ public final class PostgresReturns implements Returns {
     private static final String CLAIM = """
         select id, claim, attempts, attempts - 1 - ended as deaths, queue, source, message_id, time, type, subject, correlation_id, blocks,
                publisher, stamp, replays > 0 as is_replayed,
-               predecessor_id is not null and (reason is null or (reason = 'predecessor-missing' and replays = 0)) as is_overdue,
+               predecessor_id is not null and (reason is null or (reason in ('predecessor-missing', 'postponed') and replays = 0)) as is_overdue,
                exchange, routing_key, properties, coalesce(edited_body, body) as body,
                ceil(extract(epoch from clock_timestamp() - awaits_version_since) * 1000)::bigint as awaits_version_ms,
                {schema}.inbox_knows(queue, source, message_id) as handled
