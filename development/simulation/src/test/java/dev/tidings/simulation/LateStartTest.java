@@ -37,6 +37,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A first deployment at a moment that random schedules excuse. */
 class LateStartTest {
 
+    private static final PublishOptions OF_ADA =
+            PublishOptions.none().routingKey("simulation.happened.0").subject("ada");
+
     private final Simulation simulation = new Simulation(1);
     private @Nullable SimulatedProcess pausesAtCommit;
 
@@ -152,25 +155,91 @@ class LateStartTest {
         assertThat(handled).containsExactly(1, 2);
     }
 
-    /** Publishes two events of one subject at its start. */
-    private Service publisherOfTwo(Service.World world) {
+    /** The queue is taken over with its first event, so the second has only a short patience. */
+    @Test
+    void an_event_does_not_overtake_a_predecessor_that_a_frozen_instance_holds() {
+        var handled = new ArrayList<Integer>();
+        var world = world(new Mishaps() {}, () -> false, (exchange, deliver) -> deliver.run());
+        var store = newStore();
+        Service.Application handling =
+                (builder, process) -> builder.subscribe(Subscription.of("q").on(Happened.class, (message, tx) -> {
+                    if (message.data().number() == 1) {
+                        process.await(new CountDownLatch(1), Duration.ofSeconds(8));
+                        process.pause(Duration.ofSeconds(90));
+                        process.await(new CountDownLatch(1), Duration.ofSeconds(1));
+                    }
+                    handled.add(message.data().number());
+                }));
+        var former = new Service(world, "c", newStore(), handling);
+        var publisher = publisher(world, (tidings, process) -> {
+            tidings.inTransaction(tx -> tx.publish(new Happened("ada", 1), OF_ADA));
+            Runnable second = () -> tidings.inTransaction(tx -> {
+                tx.publish(new Happened("bob", 0), OF_ADA.subject("bob")); // so that the other instance is next
+                tx.publish(new Happened("ada", 2), OF_ADA);
+            });
+            simulation.after(Duration.ofSeconds(10), () -> process.start("second", second));
+        });
+        var services = List.of(
+                publisher, new Service(world, "b0", store, handling), new Service(world, "b1", store, handling));
+        former.start();
+        simulation.after(Duration.ofSeconds(1), former::close);
+        simulation.after(Duration.ofSeconds(10), publisher::start);
+        simulation.after(Duration.ofSeconds(16), services.get(1)::start);
+        simulation.after(Duration.ofSeconds(17), services.get(2)::start);
+        simulation.run(() -> handled.size() == 3, 100_000, Duration.ofMinutes(5));
+        services.forEach(Service::kill);
+
+        assertThat(handled).containsSubsequence(1, 2);
+    }
+
+    /** Both have one time, because they have one transaction. The broker loses the first. */
+    @Test
+    void a_fetched_event_without_a_link_is_parked_if_a_later_one_of_the_same_time_has_gone_first() {
+        var handled = new ArrayList<Integer>();
+        var sent = new AtomicInteger();
+        var world = world(new Mishaps() {}, () -> sent.getAndIncrement() == 0, (exchange, deliver) -> deliver.run());
+        var store = newStore();
+        var subscription = Subscription.of("q")
+                .on(Happened.class, (message, tx) -> handled.add(message.data().number()));
+        var subscriber = new Service(world, "b", store, (builder, process) -> builder.subscribe(subscription));
+        var publisher = publisher(world, (tidings, process) -> {
+            for (int number = 1; number <= 2; number++)
+                tidings.publisher().publish(new Happened("ada", number), OF_ADA);
+        });
+        subscriber.start();
+        simulation.after(Duration.ofSeconds(10), publisher::start);
+        simulation.run(() -> false, 100_000, Duration.ofMinutes(2));
+        publisher.kill();
+        subscriber.kill();
+
+        assertThat(handled).containsExactly(2);
+    }
+
+    private Service publisher(Service.World world, BiConsumer<Tidings, SimulatedProcess> work) {
         return new Service(world, "a", newStore(), new Service.Application() {
+            private @Nullable SimulatedProcess running;
+
             @Override
             public void configure(Tidings.Builder builder, SimulatedProcess process) {
-                pausesAtCommit = process;
+                running = process;
                 builder.types(Happened.class);
             }
 
             @Override
             public void run(Tidings tidings) {
-                var options = PublishOptions.none()
-                        .routingKey("simulation.happened.0")
-                        .subject("ada");
-                tidings.inTransaction(tx -> {
-                    tx.publish(new Happened("ada", 1), options);
-                    tx.publish(new Happened("ada", 2), options);
-                });
+                work.accept(tidings, requireNonNull(running));
             }
+        });
+    }
+
+    /** Publishes two events of one subject at its start. */
+    private Service publisherOfTwo(Service.World world) {
+        return publisher(world, (tidings, process) -> {
+            pausesAtCommit = process;
+            tidings.inTransaction(tx -> {
+                tx.publish(new Happened("ada", 1), OF_ADA);
+                tx.publish(new Happened("ada", 2), OF_ADA);
+            });
         });
     }
 

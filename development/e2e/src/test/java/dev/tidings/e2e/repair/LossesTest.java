@@ -143,7 +143,9 @@ class LossesTest {
 
         mails.awaitEachOnceInOrder(120);
         assertThat(mails.troubles()).isEmpty();
-        assertThat(company.audit().isProven()).isTrue();
+        assertThat(company.audit().hasLosses()).isFalse();
+        // RabbitMQ withdraws the rights before it deletes a vhost, so the shop may have reported a refusal.
+        await().untilAsserted(() -> assertThat(company.audit().doubts()).isEmpty());
     }
 
     private static void withoutRights(Company company) throws Exception {

@@ -193,6 +193,7 @@ final class WithStore extends Assembly {
                 store.followers(),
                 store.order(),
                 cursors,
+                store.cursors(),
                 answers,
                 store.pauses(),
                 store.recurrences(),

@@ -16,6 +16,7 @@ import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.PeerSubjects;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.pipeline.QueueKind;
+import dev.tidings.internal.cursor.CursorRecords;
 import dev.tidings.internal.cursor.KnownCursors;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HandlerWatch;
@@ -106,6 +107,7 @@ public final class Consumers {
             FollowerRecords followers,
             OrderRecords order,
             KnownCursors cursors,
+            CursorRecords reports,
             Answers answers,
             Pauses pauses,
             Recurrences recurrences,

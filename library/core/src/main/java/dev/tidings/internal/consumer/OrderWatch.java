@@ -48,6 +48,7 @@ final class OrderWatch implements Announcer {
     private final Consumers.StorePorts store;
     private final Broker broker;
     private final Environment environment;
+    private final QueueLag lag;
     private final BackgroundTask task;
     private final CountDownLatch firstLook = new CountDownLatch(1);
     private volatile DueWork.Found found = new DueWork.Found(Set.of(), false, false, false);
@@ -81,6 +82,7 @@ final class OrderWatch implements Announcer {
         this.store = store;
         this.broker = broker;
         this.environment = environment;
+        this.lag = new QueueLag(broker, store.reports(), environment);
         this.task = BackgroundTask.of("tidings-order", environment, new FailurePauses(EVERY, EVERY), new Looks());
         this.judgedAt = environment.nanoTime();
         this.refreshedAt = judgedAt;
@@ -272,18 +274,8 @@ final class OrderWatch implements Announcer {
             var followers = each.consumer.ordering().followers();
             if (!wasReading || !each.wasReading || followers == null) continue;
             if (store.cursors().isBehind(each.consumer.queue())) continue;
-            var behind = work.queues().contains(each.consumer.queue()) ? brokerBehind(each.consumer.queue()) : null;
+            var behind = work.queues().contains(each.consumer.queue()) ? lag.of(each.consumer.queue()) : null;
             if (behind != null) followers.stopWaiting(behind);
         }
-    }
-
-    /** Returns null if the broker does not tell. A queue that keeps its order has delivered each predecessor first. */
-    private @Nullable Duration brokerBehind(String queue) {
-        var depth = broker.depths(List.of(queue)).get(queue);
-        if (depth != null && depth.consumers() == 0) return null;
-        if (broker.capabilities().contains(Broker.Capability.QUEUE_ORDER)) return Duration.ZERO;
-        return depth != null && depth.waiting() == 0
-                ? Duration.ZERO
-                : broker.ages(List.of(queue)).get(queue);
     }
 }

@@ -37,6 +37,15 @@ public interface CursorRecords {
                     .findAny()
                     .orElse(null);
         }
+
+        /** Returns what the instances have reported of a queue lately. */
+        public List<Progress> progressOf(String queue, Duration within) {
+            return reports.stream()
+                    .filter(each -> each.at().plus(within).isAfter(now))
+                    .flatMap(each -> each.queues().stream())
+                    .filter(each -> each.queue().equals(queue))
+                    .toList();
+        }
     }
 
     record Report(String instance, Instant at, List<Progress> queues) {}

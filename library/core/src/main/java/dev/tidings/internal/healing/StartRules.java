@@ -119,12 +119,9 @@ record StartRules(HealedQueue queue, Snapshot store, Instant builtAt, Sight sigh
 
     /** An instance of another version may handle messages without the inbox. */
     private boolean allHeal() {
-        var lately = store.now().minus(QueueCursors.SILENCE);
         return queue.heals()
-                && store.reports().stream()
-                        .filter(each -> each.at().isAfter(lately))
-                        .flatMap(each -> each.queues().stream())
-                        .noneMatch(each -> each.queue().equals(queue.name()) && !each.heals());
+                && store.progressOf(queue.name(), QueueCursors.SILENCE).stream()
+                        .allMatch(CursorRecords.Progress::heals);
     }
 
     /**

@@ -44,6 +44,10 @@ final class Step {
 
     private static final Duration GAP_IS_SHOWN = Duration.ofDays(7);
 
+    /** The messages of one transaction may have one time. They have then left in their order. */
+    private static final Comparator<Answer.Entry> OLDEST_FIRST =
+            Comparator.comparing(Answer.Entry::createdAt).thenComparing(Answer.Entry::position);
+
     private final QueueCursors state;
     private final Answer answer;
     private final Instant at;
@@ -178,7 +182,7 @@ final class Step {
         for (var each : answer.bodies()) bodies.put(each.id(), each);
         var came = lacking.stream()
                 .filter(each -> bodies.containsKey(each.message().id()))
-                .sorted(Comparator.comparing(Answer.Entry::createdAt))
+                .sorted(OLDEST_FIRST)
                 .toList();
         if (came.isEmpty()) return;
         var newest = newestKnownBySubject();
@@ -186,7 +190,7 @@ final class Step {
         for (var each : came) {
             var body = requireNonNull(bodies.get(each.message().id()));
             var newer = each.line() == null ? null : newest.get(each.line().subject());
-            boolean isOvertaken = each.isOvertaken() || (newer != null && newer.isAfter(each.createdAt()));
+            boolean isOvertaken = each.isOvertaken() || (newer != null && OLDEST_FIRST.compare(newer, each) > 0);
             copies.add(new FetchedMessages.Copy(
                     incoming(each, body), keyOf(each, queue), body.content() != null, isOvertaken));
         }
@@ -198,9 +202,9 @@ final class Step {
     }
 
     /** A stored event with a link has not gone first, because it waits for its predecessors. */
-    private Map<String, Instant> newestKnownBySubject() throws SQLException {
+    private Map<String, Answer.Entry> newestKnownBySubject() throws SQLException {
         var results = lookUp(answer.later());
-        var newest = new HashMap<String, Instant>();
+        var newest = new HashMap<String, Answer.Entry>();
         for (int i = 0; i < results.size(); i++) {
             var entry = answer.later().get(i);
             var line = entry.line();
@@ -208,7 +212,7 @@ final class Step {
             if (line != null
                     && (result == DeduplicationResult.SEEN
                             || (result == DeduplicationResult.WAITING && !line.isLinked())))
-                newest.merge(line.subject(), entry.createdAt(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                newest.merge(line.subject(), entry, BinaryOperator.maxBy(OLDEST_FIRST));
         }
         return newest;
     }

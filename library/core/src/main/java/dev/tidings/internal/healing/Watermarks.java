@@ -78,7 +78,7 @@ record Watermarks(Broker broker, Consumers consumers, Predicate<String> isSettle
 
     /** Returns the watermark of all instances. A consumer that does not report may hold any message. */
     static @Nullable Instant ofAll(Snapshot store, String queue, Own own) {
-        var running = progressOf(store, queue, QueueCursors.SILENCE);
+        var running = store.progressOf(queue, QueueCursors.SILENCE);
         long readers = running.stream().filter(Progress::isReading).count();
         if (own.consumers() == null || readers == 0 || own.consumers() > readers) return null;
         var earliest = Instant.MAX;
@@ -93,19 +93,11 @@ record Watermarks(Broker broker, Consumers consumers, Predicate<String> isSettle
     /** The broker may still count the consumer of an instance that has just ended. */
     static StartRules.Others others(Snapshot store, String queue, Own own, boolean isStarting) {
         if (own.consumers() == null) return StartRules.Others.UNKNOWN;
-        int instances = progressOf(store, queue, CursorRecords.REPORTS_LAST).size();
+        int instances = store.progressOf(queue, CursorRecords.REPORTS_LAST).size();
         if (own.consumers() > instances - (isStarting && !own.isReading() ? 1 : 0)) return StartRules.Others.SOME;
-        long readers = progressOf(store, queue, QueueCursors.SILENCE).stream()
+        long readers = store.progressOf(queue, QueueCursors.SILENCE).stream()
                 .filter(Progress::isReading)
                 .count();
         return own.consumers() <= readers ? StartRules.Others.NONE : StartRules.Others.UNKNOWN;
-    }
-
-    private static List<Progress> progressOf(Snapshot store, String queue, Duration within) {
-        return store.reports().stream()
-                .filter(each -> each.at().plus(within).isAfter(store.now()))
-                .flatMap(each -> each.queues().stream())
-                .filter(each -> each.queue().equals(queue))
-                .toList();
     }
 }
