@@ -9,6 +9,7 @@ import dev.tidings.spi.Topology;
 import dev.tidings.testkit.contract.broker.BrokerSteps;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -63,6 +64,15 @@ class KafkaCommandTest {
                 "Write host:port");
         assertEnds(withoutServer.with(CONFIG, LOGIN), call, 1, "its file cannot be read");
         assertEnds(withoutServer.with(CONFIG, file(MODULE + " password=two " + SECRET)), call, 1, "sasl.jaas.config");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void a_file_whose_encoding_would_hide_the_setting_for_tls_is_refused(String encoding) throws IOException {
+        var file = directory.resolve("client.properties");
+        Files.writeString(file, "\uFEFFsecurity.protocol=SSL\nssl.key.password=" + SECRET, Charset.forName(encoding));
+
+        assertEnds(withoutServer.with(CONFIG, file.toString()), "kafka clear-lost tower", 1, "byte order mark");
     }
 
     @Tag("release-large")

@@ -78,6 +78,11 @@ public final class KafkaAccess {
                     "its file cannot be read (" + e.getClass().getSimpleName() + ")",
                     "Name a readable file with the properties of a Kafka client.");
         }
+        if (!properties.stringPropertyNames().stream().allMatch(name -> name.matches("\\p{Graph}*")))
+            throw new UnreachableException(
+                    KAFKA_CONFIG,
+                    "its file has a name that is not ASCII, so Kafka would ignore that setting",
+                    "Save the file as ASCII, without a byte order mark.");
         properties.remove("bootstrap.servers"); // the operator has named the cluster
         return properties.stringPropertyNames().stream()
                 .collect(Collectors.toMap(name -> name, properties::getProperty));
