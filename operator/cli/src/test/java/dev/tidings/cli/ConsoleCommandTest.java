@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(Parts.Extension.class)
 class ConsoleCommandTest {
@@ -44,7 +45,8 @@ class ConsoleCommandTest {
 
     @Test
     void the_printed_link_logs_in_with_the_name_and_the_role(Parts parts) throws Exception {
-        var link = start(parts.atDatabase(), "--name", "Ada L.", "--role", "reader", "--schema", parts.freshSchema());
+        var link = start(
+                parts.atDatabase(), "--link", "--name", "Ada L.", "--role", "reader", "--schema", parts.freshSchema());
 
         assertThat(link.getHost()).isEqualTo("127.0.0.1");
         assertThat(send(HttpRequest.newBuilder(link))).contains("<strong>Ada L.</strong> <span>reader</span>");
@@ -60,16 +62,17 @@ class ConsoleCommandTest {
                 .with("TIDINGS_DATABASE_USER_2", parts.database().user())
                 .with("TIDINGS_DATABASE_PASSWORD_2", "not-the-password");
 
-        var page = send(HttpRequest.newBuilder(start(operator)));
+        var page = send(HttpRequest.newBuilder(start(operator, "--link")));
 
         assertThat(page)
                 .contains("database console_second", "password authentication failed")
                 .doesNotContain("not-the-password");
     }
 
-    @Test
-    void without_printed_links_the_token_creates_them(Parts parts) throws Exception {
-        var root = start(parts.atDatabase().with("TIDINGS_CONSOLE_TOKEN", TOKEN), "--no-link", "--schema", "absent");
+    @ParameterizedTest
+    @ValueSource(strings = {"--no-link", "--role=operator"})
+    void no_link_goes_to_a_log_and_the_token_creates_them(String option, Parts parts) throws Exception {
+        var root = start(parts.atDatabase().with("TIDINGS_CONSOLE_TOKEN", TOKEN), option, "--schema", "absent");
         send(HttpRequest.newBuilder(root.resolve("login")).POST(BodyPublishers.noBody()));
 
         var answer = send(HttpRequest.newBuilder(root.resolve("api/v1/login-links"))
@@ -85,13 +88,14 @@ class ConsoleCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--port 70000 | within 0 and 65535",
+                "--port 0 | not a terminal",
+                "--link --port 70000 | within 0 and 65535",
                 "--port 0 --role boss | --role",
                 "--port 0 --no-link | TIDINGS_CONSOLE_TOKEN",
-                "--port 0 --schema No-Schema | --schema",
-                "--port 0 --public-url ftp://localhost/ | public URL",
-                "--port 0 --public-url http://ada:hush@localhost/ | without credentials",
-                "--port 0 --public-url http://ada:hush^@localhost/ | --public-url"
+                "--link --port 0 --schema No-Schema | --schema",
+                "--link --port 0 --public-url ftp://localhost/ | public URL",
+                "--link --port 0 --public-url http://ada:hush@localhost/ | without credentials",
+                "--link --port 0 --public-url http://ada:hush^@localhost/ | --public-url"
             })
     void a_wrong_call_starts_nothing(String options, String complaint, Parts parts) {
         var outcome = parts.atDatabase().run(("console " + options).split(" "));
@@ -104,17 +108,19 @@ class ConsoleCommandTest {
     void a_short_token_and_a_missing_database_are_refused(Parts parts) {
         var weak = parts.atDatabase().with("TIDINGS_CONSOLE_TOKEN", "hush");
 
-        assertThat(weak.run("console", "--port", "0").err())
+        assertThat(weak.run("console", "--link", "--port", "0").err())
                 .contains("at least 32 characters")
                 .doesNotContain("hush");
-        assertThat(Operator.withoutEnvironment().run("console", "--port", "0").err())
+        assertThat(Operator.withoutEnvironment()
+                        .run("console", "--link", "--port", "0")
+                        .err())
                 .contains("This needs a database");
     }
 
     @Test
     void a_taken_port_is_a_failure_with_a_remedy(Parts parts) throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var outcome = parts.atDatabase().run("console", "--port", String.valueOf(taken.getLocalPort()));
+            var outcome = parts.atDatabase().run("console", "--link", "--port", String.valueOf(taken.getLocalPort()));
 
             assertThat(outcome.exitCode()).isEqualTo(1);
             assertThat(outcome.err()).contains("cannot listen on port", "→ Choose another --port");

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         name = "console",
         description = {
             "Serves the web console and its JSON API, until Ctrl-C.",
-            "It prints a link that logs you in once."
+            "On a terminal, it prints a link that logs you in once."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -94,9 +94,12 @@ public final class ConsoleCommand implements Callable<Integer> {
             description = "Schema to show. Repeatable. Default: all schemas with the tables of Tidings.")
     private List<String> schemas = new ArrayList<>();
 
+    @Option(names = "--link", description = "Print login links also into a file or a log. Default: only on a terminal.")
+    private boolean wantsLinks;
+
     @Option(
             names = "--no-link",
-            description = "Print no login links, because the output goes to a log. The API creates them instead.")
+            description = "Print no login links, even on a terminal. The API creates them instead.")
     private boolean printsNoLink;
 
     @Option(
@@ -115,8 +118,8 @@ public final class ConsoleCommand implements Callable<Integer> {
         for (var module : List.of("console", "operations"))
             System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.dev.tidings." + module, "warn");
         try (var console = start()) {
-            if (printsNoLink) print("The console runs at " + console.address());
-            else printLink(console.loginLink());
+            if (printsLinks()) printLink(console.loginLink());
+            else print("The console runs at " + console.address());
             print("Ctrl-C stops it.");
             serve(console);
             return Exit.DONE;
@@ -131,9 +134,18 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
+    /** Whoever reads a link can log in, so it stays out of files and logs. */
+    private boolean printsLinks() {
+        var terminal = System.console();
+        return !printsNoLink && (wantsLinks || (terminal != null && terminal.isTerminal()));
+    }
+
     private StandaloneConsole start() throws UnreachableException, IOException {
-        if (printsNoLink && variable(TOKEN) == null)
-            throw wrong("With --no-link, nobody could log in. Set " + TOKEN + ", which creates links through the API.");
+        if (!printsLinks() && variable(TOKEN) == null)
+            throw wrong((!printsNoLink
+                            ? "This is not a terminal, so no login link is printed. Add --link to print it anyway, or set "
+                            : "With --no-link, nobody could log in. Set ")
+                    + TOKEN + ", which creates links through the API.");
         var listening = listening();
         var address = publicAddress();
         var builder = StandaloneConsole.on(services())
@@ -144,7 +156,7 @@ public final class ConsoleCommand implements Callable<Integer> {
                 .token(variable(TOKEN));
         if (sharesLogins) builder.shareLogins();
         if (name != null) builder.name(name);
-        if (!printsNoLink) builder.printLinks(this::printLink);
+        if (printsLinks()) builder.printLinks(this::printLink);
         try {
             return builder.start();
         } catch (IllegalArgumentException e) {
