@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Message;
-import dev.tidings.Trouble;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.json.internal.values.Refusals;
 import dev.tidings.spi.InvalidMessageException;
@@ -13,7 +12,6 @@ import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageTypes;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Modifier;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -24,8 +22,8 @@ import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * The binding of event classes. The application's mapper decides their JSON; this class keeps the limits, and notices
- * lost values. Thread-safe.
+ * The binding of event classes. The application's mapper decides their JSON; this class keeps the limits, and refuses a
+ * message that loses a value. Thread-safe.
  */
 final class ClassBinding {
 
@@ -107,10 +105,6 @@ final class ClassBinding {
         var refusal = lost.check(event, json);
         if (refusal != null) throw new InvalidMessageException(Reason.INVALID_DATA, refusal);
         return type.cast(event);
-    }
-
-    List<Trouble> troubles() {
-        return lost.troubles();
     }
 
     /** Jackson reports a class without a usable constructor only when it reads an object. */

@@ -97,7 +97,7 @@ record ClassField(Field field, List<String> spellings) {
         return all;
     }
 
-    private static Set<String> ignoredBy(Class<?> type) {
+    static Set<String> ignoredBy(Class<?> type) {
         var names = new HashSet<String>();
         for (var each = type; each != null; each = each.getSuperclass()) {
             var ignored = each.getAnnotation(JsonIgnoreProperties.class);

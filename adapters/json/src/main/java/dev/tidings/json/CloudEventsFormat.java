@@ -4,7 +4,6 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.TidingsException;
-import dev.tidings.Trouble;
 import dev.tidings.Upcaster;
 import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.consumer.intake.ForeignRecords;
@@ -21,7 +20,6 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PersonalCipher;
 import dev.tidings.spi.UnknownTypeException;
 import java.util.Collection;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -230,12 +228,6 @@ final class CloudEventsFormat implements MessageFormat {
 
     JsonMapper dataMapper() {
         return binding.mapper();
-    }
-
-    @Override
-    public List<Trouble> formatTroubles() {
-        var classes = messages.classes();
-        return classes == null ? List.of() : classes.troubles();
     }
 
     @Override

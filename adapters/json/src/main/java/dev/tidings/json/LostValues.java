@@ -2,11 +2,8 @@ package dev.tidings.json;
 
 import static dev.tidings.json.ClassField.isEmpty;
 
-import dev.tidings.Trouble;
-import dev.tidings.internal.trouble.TroubleKind;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,9 +25,6 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>Only the mapper knows its aliases, mix-ins and conversions. So if a field does not plainly hold the value of its
  * member, the mapper reads that object again: without the member, and with other spellings of its name.
- *
- * <p>A loss is only reported, because a handler may not need it. A message is refused if the mapper has other names
- * for its members and gets none of its values: the handler would have an empty object.
  */
 final class LostValues {
 
@@ -43,182 +38,100 @@ final class LostValues {
     private final Map<Member, Integer> passed = new ConcurrentHashMap<>();
     private final Set<Member> losing = ConcurrentHashMap.newKeySet();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
-    private final Map<Member, Loss> known = new ConcurrentHashMap<>();
-
-    private final Map<Class<?>, Boolean> getsValues = new ConcurrentHashMap<>();
-
-    /** The classes that have got values, but later an envelope. */
-    private final Set<Class<?>> wrapped = ConcurrentHashMap.newKeySet();
+    private final EmptyEvents empty;
 
     private record Member(Class<?> owner, String name) {}
-
-    /** @param text has the remedy, and neither a value nor a key of a map */
-    private record Loss(ClassField field, String text, boolean hasOtherName) {}
 
     LostValues(EventMapper mapper, JsonFactory factory) {
         this.mapper = mapper;
         this.plain = JsonMapper.builder(factory)
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .build();
+        this.empty = new EmptyEvents(mapper, plain, this);
     }
 
-    /** Reports the lost values of an event. Returns why its message must be refused, or null. */
+    /** Returns why the message of an event must be refused, or null. It names the remedy, but no value or key of a map. */
     @Nullable
     String check(Object event, byte[] json) {
         try {
             var given = plain.readValue(json, Object.class);
-            var refusal = new Search(true).refusalOf(event, given);
-            watchForEmpty(event, given);
-            return refusal == null ? null : new Search(false).refusalOf(event, given);
+            var loss = below(event, given);
+            return loss != null ? loss : empty.refusalOf(event, given);
         } catch (RuntimeException e) {
             return null; // the application's mapper has accepted this JSON, and nothing shows a loss
         }
     }
 
-    /** An envelope around the data has none of a class's names. So may one message, if all fields are optional. */
-    private void watchForEmpty(Object event, @Nullable Object json) {
-        var type = event.getClass();
-        var fields = ClassField.of(type);
-        if (Boolean.TRUE.equals(getsValues.get(type))) {
-            if (isEnvelope(json, fields.keySet()) && !hasValueOfMessage(event) && wrapped.add(type))
-                log.warn("{}", getsNoValue(type));
-            return;
+    private @Nullable String below(@Nullable Object read, @Nullable Object json) {
+        if (read instanceof Object[] array) return below(Arrays.asList(array), json);
+        if (read instanceof Collection<?> all && json instanceof List<?> elements) {
+            var given = elements.iterator();
+            return first(all, each -> given.hasNext() ? below(each, given.next()) : null);
         }
-        if (fields.isEmpty() || valuesIn(json) == 0) return;
-        if (!(json instanceof Map<?, ?> members)
-                || members.keySet().stream().anyMatch(fields::containsKey)
-                || reported.stream().anyMatch(property -> property.startsWith(type.getName() + "."))
-                || hasValueOfMessage(event)) getsValues.put(type, true);
-        else if (getsValues.putIfAbsent(type, false) == null) log.warn("{}", getsNoValue(type));
+        if (read == null || !(json instanceof Map<?, ?> members)) return null;
+        return read instanceof Map<?, ?> all
+                ? first(all.entrySet(), each -> below(each.getValue(), members.get(String.valueOf(each.getKey()))))
+                : first(members.keySet(), name -> ofMember(read, members, (String) name));
     }
 
-    /** Returns whether the names of a class are missing in an object, but stand in one of its members. */
-    private static boolean isEnvelope(@Nullable Object json, Set<String> names) {
-        return json instanceof Map<?, ?> members
-                && Collections.disjoint(members.keySet(), names)
-                && members.values().stream().anyMatch(each -> hasAnyOf(names, each));
+    private static <T extends @Nullable Object> @Nullable String first(
+            Collection<T> parts, Function<T, @Nullable String> lossOf) {
+        for (var each : parts) {
+            var loss = lossOf.apply(each);
+            if (loss != null) return loss;
+        }
+        return null;
     }
 
-    private static boolean hasAnyOf(Set<String> names, @Nullable Object json) {
-        if (json instanceof String text) return names.stream().anyMatch(name -> text.contains('"' + name + '"'));
-        return json instanceof Map<?, ?> members
-                && (!Collections.disjoint(members.keySet(), names)
-                        || members.values().stream().anyMatch(each -> hasAnyOf(names, each)));
+    private @Nullable String ofMember(Object owner, Map<?, ?> members, String name) {
+        var field = ClassField.of(owner.getClass()).get(name);
+        var given = members.get(name);
+        if (field == null) return given instanceof List<?> list && !list.isEmpty() ? ofGetter(owner, name) : null;
+        var value = field.in(owner);
+        if (given == null || holds(value, given)) return null;
+        var loss = field.spellings().stream().filter(members::containsKey).count() > 1
+                ? null
+                : tried(owner, name, () -> new Trial(owner, field, members, name).loss());
+        return loss != null ? loss : below(value, given);
     }
 
-    private boolean hasValueOfMessage(Object event) {
-        try {
-            var blank = mapper.reader().read(new byte[] {'{', '}'}, event.getClass());
-            var other = mapper.reader().read(new byte[] {'{', '}'}, event.getClass());
-            for (var field : ClassField.of(event.getClass()).values())
-                if (areSame(field.in(blank), field.in(other)) && !areSame(field.in(blank), field.in(event)))
-                    return true;
-            return false;
-        } catch (Exception e) {
-            return true; // the mapper needs a member, so it has got one
-        }
-    }
-
-    private static String getsNoValue(Class<?> type) {
-        return "Handlers get an empty " + type.getName() + ", because its messages have none of its fields."
-                + " If the data is inside an envelope, such as that of SNS or Debezium, unwrap it";
-    }
-
-    List<Trouble> troubles() {
-        var ofFields = known.values().stream()
-                .map(loss -> TroubleKind.RISKY_SETUP.at(loss.field().toString(), 1, loss.text()));
-        var ofClasses = getsValues.entrySet().stream()
-                .filter(each -> !each.getValue() || wrapped.contains(each.getKey()))
-                .map(each -> TroubleKind.RISKY_SETUP.at(each.getKey().getName(), 1, getsNoValue(each.getKey())));
-        return Stream.concat(ofFields, ofClasses).distinct().toList();
-    }
-
-    private static int valuesIn(@Nullable Object json) {
-        return switch (json) {
-            case null -> 0;
-            case Map<?, ?> members -> valuesIn(members.values());
-            case Collection<?> all ->
-                all.stream().mapToInt(LostValues::valuesIn).sum();
-            default -> 1;
-        };
-    }
-
-    /** Compares one event with its JSON. */
-    private final class Search {
-
-        private final boolean trustsKnown;
-        private int lostValues;
-        private @Nullable Loss byName;
-
-        /** @param trustsKnown spares the trials of a member that was lost before, although its value may be the default */
-        Search(boolean trustsKnown) {
-            this.trustsKnown = trustsKnown;
-        }
-
-        @Nullable
-        String refusalOf(Object event, @Nullable Object json) {
-            below(event, json);
-            return byName != null && lostValues == valuesIn(json) ? byName.text() : null;
-        }
-
-        private void below(@Nullable Object read, @Nullable Object json) {
-            if (read instanceof Object[] array) {
-                below(Arrays.asList(array), json);
-            } else if (read instanceof Collection<?> all && json instanceof List<?> elements) {
-                var given = elements.iterator();
-                for (var each : all) if (given.hasNext()) below(each, given.next());
-            } else if (read instanceof Map<?, ?> all && json instanceof Map<?, ?> members) {
-                for (var each : all.entrySet()) below(each.getValue(), members.get(String.valueOf(each.getKey())));
-            } else if (read != null && json instanceof Map<?, ?> members) {
-                for (var name : members.keySet()) ofMember(read, members, (String) name);
-            }
-        }
-
-        private void ofMember(Object owner, Map<?, ?> members, String name) {
-            var field = ClassField.of(owner.getClass()).get(name);
-            var given = members.get(name);
-            if (field == null && given instanceof List<?> list && !list.isEmpty()) checkGetter(owner, name);
-            if (field == null || given == null) return;
-            var value = field.in(owner);
-            if (holds(value, given)) return;
-            var loss = lossOf(owner, field, members, name);
-            if (loss == null) {
-                below(value, given);
-                return;
-            }
-            lostValues += valuesIn(given);
-            if (byName == null && loss.hasOtherName()) byName = loss;
-        }
-
-        private @Nullable Loss lossOf(Object owner, ClassField field, Map<?, ?> members, String name) {
-            var member = new Member(owner.getClass(), name);
-            if (passed.getOrDefault(member, 0) >= TRIALS && !losing.contains(member)) return null;
-            if (field.spellings().stream().filter(members::containsKey).count() > 1) return null;
-            if (trustsKnown && known.containsKey(member)) return known.get(member);
-            var loss = new Trial(owner, field, members, name).loss();
-            if (loss == null) {
-                passed.merge(member, 1, Integer::sum);
-                return null;
-            }
-            losing.add(member);
-            if (known.putIfAbsent(member, loss) == null) log.warn("the mapper loses a value: {}", loss.text());
-            return loss;
-        }
+    private @Nullable String tried(Object owner, String name, Supplier<@Nullable String> trial) {
+        var member = new Member(owner.getClass(), name);
+        if (passed.getOrDefault(member, 0) >= TRIALS && !losing.contains(member)) return null;
+        var loss = trial.get();
+        if (loss == null) passed.merge(member, 1, Integer::sum);
+        else losing.add(member);
+        return loss;
     }
 
     /** Jackson 2 fills a list through its getter, whatever the name of its field. Jackson 3 does not. */
-    private void checkGetter(Object owner, String name) {
+    private @Nullable String ofGetter(Object owner, String name) {
         var getter = "get" + name.replace("_", "");
-        for (var method : owner.getClass().getMethods()) {
-            if (!method.getName().equalsIgnoreCase(getter)) continue;
-            if (passed.merge(new Member(owner.getClass(), method.getName()), 1, Integer::sum) > TRIALS) return;
-            try {
-                if (written(owner).get(name) instanceof List<?> list && list.isEmpty())
-                    report(owner.getClass().getName() + "." + name);
-            } catch (Exception e) {
-                return; // the class is only read
-            }
+        for (var method : owner.getClass().getMethods())
+            if (method.getName().equalsIgnoreCase(getter)
+                    && !ClassField.ignoredBy(owner.getClass()).contains(name))
+                return tried(
+                        owner,
+                        method.getName(),
+                        () -> writesNoElement(owner, name)
+                                ? notSet(owner.getClass().getName() + "." + name, name)
+                                : null);
+        return null;
+    }
+
+    private boolean writesNoElement(Object owner, String name) {
+        try {
+            return written(owner).get(name) instanceof List<?> list && list.isEmpty();
+        } catch (Exception e) {
+            return false; // the class is only read
         }
+    }
+
+    private static String notSet(String property, String name) {
+        return property + " does not get its value, because the mapper writes " + name + " but does not set it. Add"
+                + " @JsonProperty(\"" + name
+                + "\") to the field, or to its builder's method. If you do not need it, add"
+                + " @JsonIgnoreProperties(value = \"" + name + "\", allowGetters = true) to the class";
     }
 
     private Map<?, ?> written(Object owner) throws Exception {
@@ -242,15 +155,11 @@ final class LostValues {
 
     /** Logs each field once. */
     void report(ClassField field) {
-        report(field.toString());
-    }
-
-    private void report(String property) {
-        if (reported.add(property))
+        if (reported.add(field.toString()))
             log.warn(
                     "event class does not read back, property={}; a subscriber with this class and mapper gets another value."
                             + " Check its accessors and its type, or mark it with @JsonIgnore",
-                    property);
+                    field);
     }
 
     /** Experiments with one member of one object. */
@@ -269,7 +178,7 @@ final class LostValues {
         }
 
         @Nullable
-        Loss loss() {
+        String loss() {
             try {
                 return isSkipped() ? ofSkipped() : null;
             } catch (Exception e) {
@@ -294,16 +203,13 @@ final class LostValues {
                     .anyMatch(each -> each.in(owner) instanceof Map<?, ?> map && map.containsKey(name));
         }
 
-        private @Nullable Loss ofSkipped() throws Exception {
+        private @Nullable String ofSkipped() throws Exception {
             for (var spelling : field.spellings())
                 if (isReadAs(spelling))
-                    return new Loss(
-                            field,
-                            field + " does not get its value: the JSON has " + name + ", but the mapper reads "
-                                    + spelling
-                                    + ". Add @JsonAlias(\"" + name + "\"), or @JsonIgnoreProperties(\"" + name
-                                    + "\") if you do not need it",
-                            true);
+                    return field + " does not get its value: the JSON has " + name + ", but the mapper reads "
+                            + spelling
+                            + ". Add @JsonAlias(\"" + name + "\"), or @JsonIgnoreProperties(\"" + name
+                            + "\") if you do not need it";
             var value = field.in(owner);
             var written = written(owner);
             var shown = field.spellings().stream().filter(written::containsKey).findFirst();
@@ -313,13 +219,7 @@ final class LostValues {
             // Any other value may be meant: a constant, or the result of other fields.
             boolean isUnset = isEmpty(value)
                     || ((value instanceof UUID || value instanceof String) && !areSame(value, valueAs(name)));
-            if (isUnset && shown.isPresent() && !field.mayBeConverted())
-                return new Loss(
-                        field,
-                        field + " does not get its value, because the mapper writes " + shown.get()
-                                + " but does not set it." + " Add @JsonProperty(\"" + shown.get()
-                                + "\") to the field, or to its builder's method",
-                        false);
+            if (isUnset && shown.isPresent() && !field.mayBeConverted()) return notSet(field.toString(), shown.get());
             report(field);
             return null;
         }

@@ -2,11 +2,9 @@ package dev.tidings.spi;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
-import dev.tidings.Trouble;
 import dev.tidings.Upcaster;
 import java.sql.Connection;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -125,14 +123,6 @@ public interface MessageFormat {
      * @throws ConfigurationException if its values can never be read back
      */
     default void requireStorable(Class<? extends Record> dataClass) {}
-
-    /**
-     * Returns the troubles that this format has noticed so far, such as a property that a mapper loses. They appear in
-     * {@link dev.tidings.Tidings#troubles()}. Must not block. Default: none.
-     */
-    default List<Trouble> formatTroubles() {
-        return List.of();
-    }
 
     /**
      * Returns this format with upcasters, which change the data of older messages before it reads them.

@@ -111,8 +111,7 @@ class ClassRoundTripTest {
         try {
             var read = reader.service().read(json);
             if (areEqual(read, value)) equal++;
-            else if (!reader.service().format().formatTroubles().isEmpty() || isReported(sample, writer, reader))
-                reported++;
+            else if (isReported(sample, writer, reader)) reported++;
             else faults.add(trip + " was read as " + FIELDS.writeValueAsString(read));
         } catch (InvalidMessageException | ConfigurationException e) {
             refused++;

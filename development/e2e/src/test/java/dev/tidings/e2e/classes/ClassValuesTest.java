@@ -7,7 +7,6 @@ import static dev.tidings.e2e.classes.Service.handling;
 import static dev.tidings.e2e.classes.Service.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
@@ -17,18 +16,13 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import dev.tidings.EventClass;
-import dev.tidings.Subscription;
-import dev.tidings.Tidings;
 import dev.tidings.spi.InvalidMessageException;
-import dev.tidings.testkit.memory.InMemoryBroker;
 import java.util.ArrayList;
 import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No mapper loses a value of an event class in silence. */
 @Tag("faults")
@@ -82,23 +77,56 @@ class ClassValuesTest {
     }
 
     @Test
-    void a_message_of_which_other_values_arrive_is_handled_with_one_report() {
-        var boot = handling(Order.class, BOOT_4);
-        warnings.take();
+    void a_message_is_refused_although_its_other_values_arrive() {
+        assertRefused(
+                handling(Order.class, BOOT_4),
+                "{\"orderId\":\"o-1\",\"total_cents\":1990}",
+                "Order.totalCents",
+                "@JsonAlias(\"total_cents\")");
+    }
 
-        for (int i = 0; i < 100; i++)
-            assertThat(((Order) boot.read("{\"orderId\":\"o-1\",\"total_cents\":1990}")).orderId)
-                    .isEqualTo("o-1");
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"after\":{\"coupon\":\"ada\"}}", "{\"Message\":\"{\\\"coupon\\\":\\\"ada\\\"}\"}"})
+    void data_in_an_envelope_is_refused(String json) {
+        assertRefused(handling(Coupon.class, BOOT_4), json, "Coupon", "envelope");
+        assertRefused(handling(AdvisedCoupon.class, BOOT_4), json, "Coupon", "envelope");
+    }
 
-        assertThat(warnings.take())
-                .singleElement()
-                .asString()
-                .contains("Order.totalCents", "@JsonAlias(\"total_cents\")")
-                .doesNotContain("1990");
+    public static class Coupon {
+        public @Nullable String coupon;
+    }
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public static class AdvisedCoupon extends Coupon {}
+
+    @Test
+    void a_message_with_none_of_the_fields_is_refused_until_the_class_expects_that() {
+        var json = "{\"orderId\":\"o-1\"}";
+
+        assertRefused(handling(Coupon.class, BOOT_4), json, "Coupon", "ignoreUnknown");
+        assertThat(handling(AdvisedCoupon.class, BOOT_4).read(json)).isInstanceOf(AdvisedCoupon.class);
+    }
+
+    public static class Counter {
+        private int count;
+
+        public void setTotal(int total) {
+            count = total;
+        }
+
+        int count() {
+            return count;
+        }
     }
 
     @Test
-    void each_message_that_loses_all_values_is_refused_however_many_messages_came_before() {
+    void a_message_whose_values_equal_the_defaults_is_read_whatever_the_fields_are_called() {
+        assertThat(((Counter) handling(Counter.class, BOOT_4).read("{\"total\":0}")).count())
+                .isZero();
+    }
+
+    @Test
+    void each_message_that_loses_a_value_is_refused_however_many_messages_came_before() {
         var boot = handling(Order.class, BOOT_4);
         for (int i = 0; i < 100; i++) boot.read("{\"orderId\":\"o-1\",\"total_cents\":0}");
 
@@ -159,12 +187,10 @@ class ClassValuesTest {
     }
 
     @Test
-    void a_service_publishes_and_handles_a_value_that_it_loses_with_a_report() {
+    void a_final_field_that_would_get_a_new_random_value_is_refused() {
         var service = handling(Basket.class, OWN);
 
-        for (int i = 0; i < 100; i++) service.read(service.write(new Basket()));
-
-        assertThat(warnings.take().toString()).contains("Basket.eventId").containsOnlyOnce("loses");
+        assertRefused(service, service.write(new Basket()), "Basket.eventId");
     }
 
     @Test
@@ -197,11 +223,11 @@ class ClassValuesTest {
     }
 
     @Test
-    void a_getter_without_a_setter_is_reported_until_its_field_has_the_advised_name() {
+    void a_getter_without_a_setter_is_refused_until_its_field_has_the_advised_name() {
         var json = "{\"eventId\":\"" + new UUID(1, 2) + "\",\"paid\":true}";
 
-        handling(Invoice.class, OWN).read(json);
-        assertThat(warnings.take()).singleElement().asString().contains("Invoice.isPaid", "@JsonProperty(\"paid\")");
+        assertRefused(handling(Invoice.class, OWN), json, "Invoice.isPaid", "@JsonProperty(\"paid\")");
+
         var read = (AdvisedInvoice) handling(AdvisedInvoice.class, OWN).read(json);
 
         assertThat(read.eventId).isEqualTo(new UUID(1, 2));
@@ -218,27 +244,17 @@ class ClassValuesTest {
         }
     }
 
+    @JsonIgnoreProperties(value = "urgent", allowGetters = true)
+    public static class AdvisedTicket extends Ticket {}
+
     @Test
-    void a_service_whose_handler_does_not_need_a_lost_value_works_and_has_a_trouble() {
-        var handled = new CopyOnWriteArrayList<Integer>();
-        var ticket = new Ticket();
-        ticket.number = 7;
-        ticket.isUrgent = true;
-        try (var tidings = Tidings.builder()
-                .source("urn:test:desk")
-                .broker(InMemoryBroker.create().connect())
-                .format(OWN.format())
-                .event(EventClass.of(Ticket.class, "ticket.opened"))
-                .subscribe(
-                        Subscription.of("desk").on(Ticket.class, (message, tx) -> handled.add(message.data().number)))
-                .build()) {
-            tidings.start();
+    void a_class_that_declares_a_value_as_not_needed_still_writes_it() {
+        var json = "{\"number\":7,\"urgent\":true}";
+        var advised = handling(AdvisedTicket.class, OWN);
 
-            tidings.publisher().publish(ticket);
-
-            await().until(() -> handled.contains(7));
-            assertThat(tidings.troubles().toString()).contains("risky-setup", "Ticket.isUrgent");
-        }
+        assertRefused(
+                handling(Ticket.class, OWN), json, "@JsonIgnoreProperties(value = \"urgent\", allowGetters = true)");
+        assertThat(advised.write(advised.read(json))).contains("\"number\":7", "urgent");
     }
 
     public static class Total {
@@ -339,15 +355,13 @@ class ClassValuesTest {
     }
 
     @Test
-    void a_list_that_only_jackson_2_fills_through_its_getter_is_reported() {
+    void a_list_that_only_jackson_2_fills_through_its_getter_is_refused() {
         var json = "{\"items\":[\"tea\"],\"others\":[1]}";
         handling(Cart.class, JACKSON_2).read(json);
         assertThat(warnings.take()).isEmpty();
 
         var boot = handling(Cart.class, BOOT_4);
-        for (int i = 0; i < 3; i++) boot.read(json);
-
-        assertThat(warnings.take()).singleElement().asString().contains("Cart.items");
+        for (int i = 0; i < 20; i++) assertRefused(boot, json, "Cart.items");
     }
 
     public static class Gift extends Order {

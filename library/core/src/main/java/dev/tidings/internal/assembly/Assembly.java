@@ -174,7 +174,6 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
                 () -> {
                     var all = new ArrayList<>(ofStore.get());
                     all.addAll(broker.admin().types().contradictions());
-                    all.addAll(format.formatTroubles());
                     all.addAll(consumers.troubles());
                     for (var queue : watch.committingEarly())
                         all.add(TroubleKind.RISKY_SETUP.at(queue, 1, HandlerWatch.EARLY_COMMIT));

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
-import dev.tidings.Trouble;
 import dev.tidings.internal.store.PersonalKeys;
 import dev.tidings.internal.store.PersonalKeys.StoredKey;
 import dev.tidings.internal.text.Advice;
@@ -227,11 +226,6 @@ public final class KeyedFormat implements MessageFormat {
         var fetched = new HashMap<UUID, PersonKey>();
         for (var each : stored) fetched.put(each.id(), keys.masters().unwrap(each));
         return fetched;
-    }
-
-    @Override
-    public List<Trouble> formatTroubles() {
-        return format.formatTroubles();
     }
 
     @Override

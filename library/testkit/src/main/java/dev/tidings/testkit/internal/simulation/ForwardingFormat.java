@@ -1,13 +1,11 @@
 package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.Message;
-import dev.tidings.Trouble;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PersonalCipher;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -68,11 +66,6 @@ public abstract class ForwardingFormat implements MessageFormat {
     @Override
     public Record decodeData(String text, MessageType type, String dataschema) {
         return format.decodeData(text, type, dataschema);
-    }
-
-    @Override
-    public List<Trouble> formatTroubles() {
-        return format.formatTroubles();
     }
 
     @Override
