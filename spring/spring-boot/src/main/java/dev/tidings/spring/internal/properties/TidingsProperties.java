@@ -20,7 +20,7 @@ import org.springframework.util.unit.DataSize;
  * @param events Classes that are events without an annotation. Each has a 'type' and a 'name', and optionally
  *     'exchange', 'other-exchanges', 'routing-key', 'subject', 'version', 'headers' and 'codec'.
  * @param springEvents Whether to publish each declared event that goes through Spring's ApplicationEventPublisher.
- * @param localEvents Classes of declared events that 'tidings.spring-events' does not publish.
+ * @param localEvents Classes of declared events that publishEvent only hands to local listeners.
  * @param logNulls Whether to accept undeclared nulls in the records of messages, and log each place once.
  * @param propagate Extensions that travel from a handled message to the messages that it causes, each with an optional
  *     header, such as 'tenant:x-tenant-id' or 'baggage'.

@@ -1,5 +1,7 @@
 package dev.tidings.spring.internal.messaging;
 
+import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.Tidings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -190,16 +192,16 @@ class ListenersTest {
     }
 
     @Test
-    void a_raised_event_that_misses_its_subscription_is_reported_once(CapturedOutput log) {
+    void a_raised_event_that_would_miss_its_subscription_is_refused() {
         application().withBean(SpringEventsTest.PassingOn.class).run(context -> {
             raiseFive(context, ShipSighted::called);
             harbour.publish(new LogWritten("a handler passes it on"));
             harbour.awaitEmpty("passing.queue");
-            assertThat(log).doesNotContain("tidings.spring-events");
 
-            raiseFive(context, LogWritten::new);
-
-            assertThat(log).containsOnlyOnce("tidings.spring-events=true");
+            for (int call = 0; call < 2; call++)
+                assertThatThrownBy(() -> raiseFive(context, LogWritten::new))
+                        .hasMessageContainingAll("LogWritten", "tidings.spring-events=true", "tidings.local-events");
+            assertThat(context.getBean(Tidings.class).retries().status(UnhandledFilter.ALL).waiting()).isZero();
         });
     }
 
