@@ -94,7 +94,9 @@ final class QueueCases {
     private static Remedy restoredPublisher(Ward ward) throws Exception {
         ward.start();
         ward.publish(new UserCreated("ada"));
-        ward.change("delete from {schema}.archive where exists (select from {schema}.inbox)");
+        ward.change("""
+            delete from {schema}.archive
+             where exists (select from {schema}.inbox) and exists (select from {schema}.archive_type)""");
         var services = new Answers<>(List.of(new Answers.Answer<>(ward.service(), ward.service())), List.of());
         var report = await().until(() -> Audit.of(services, List.of(), null), AuditReport::hasLosses);
         return () -> Settlements.settle(services, report, "ada", "entered again");
