@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.tidings.BatchHandler;
 import dev.tidings.EventClass;
 import dev.tidings.EventType;
@@ -398,6 +399,7 @@ class ParentClassTest {
         assertSeen(String.join(" ", marks.subList(68, 100)), "none");
     }
 
+    @JsonIgnoreProperties(value = "paid", allowGetters = true)
     public static class Settled extends OrderEvent {
         private boolean isPaid;
 
@@ -407,7 +409,7 @@ class ParentClassTest {
     }
 
     @Test
-    void an_inherited_subclass_that_does_not_read_back_reaches_its_handler_and_other_programs() {
+    void an_inherited_subclass_that_leaves_a_value_out_on_purpose_reaches_its_handler_and_other_programs() {
         var settled = new Settled();
         settled.isPaid = true;
         start(Subscription.of("other").onPattern("order.events", "#", noting("raw")));

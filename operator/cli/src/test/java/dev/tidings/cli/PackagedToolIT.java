@@ -67,8 +67,8 @@ class PackagedToolIT {
     @ParameterizedTest
     @ValueSource(strings = {"tool/bin/tidings", "java -jar all.jar"})
     void the_console_finds_its_templates_and_its_script(String tool, Parts parts) throws Exception {
-        var console =
-                start("exec " + tool + " console --link --port 0", parts.atDatabase().environment());
+        var console = start(
+                "exec " + tool + " console --link --port 0", parts.atDatabase().environment());
         try (var http = HttpClient.newHttpClient()) {
             var link = console.inputReader(UTF_8)
                     .lines()

@@ -12,6 +12,7 @@ import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.Upcaster;
+import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.change.LogLines;
 import dev.tidings.e2e.change.Transport;
 import dev.tidings.json.CloudEventsJson;
@@ -101,22 +102,22 @@ class AcceptTest {
     record Moored(@Nullable String ship) {}
 
     @Test
-    void an_own_class_is_never_handled_empty_in_silence() {
+    void an_own_class_is_never_handled_empty() {
+        var moored = new CopyOnWriteArrayList<Moored>();
         var tidings = harbour.start(harbour.builder()
                 .event(EventClass.of(Moored.class, "ship.moored").exchange(harbour.name))
-                .subscribe(Subscription.of(harbour.queue).on(Moored.class, (message, tx) -> {})));
+                .subscribe(
+                        Subscription.of(harbour.queue).on(Moored.class, (message, tx) -> moored.add(message.data()))));
         assertThatThrownBy(() -> tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, "1", "ship.moored", "")))
                 .hasMessageContaining("the body is empty");
 
         tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, "2", "ship.moored", "{\"Message\":\"{}\"}"));
-        await().until(() -> tidings.troubles().toString().contains("inside an envelope"));
-
         tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, "3", "ship.moored", "{\"ship\":\"a\"}"));
-        await().until(() -> !tidings.troubles().toString().contains("inside an envelope"));
-
         var wrapped = "{\"schema\":{},\"payload\":{\"ship\":\"b\"}}";
         tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, "4", "ship.moored", wrapped));
-        await().until(() -> tidings.troubles().toString().contains("inside an envelope"));
+
+        await().until(() -> tidings.deadLetters().count(UnhandledFilter.ALL) == 2 && !moored.isEmpty());
+        assertThat(moored).containsExactly(new Moored("a"));
     }
 
     @Test

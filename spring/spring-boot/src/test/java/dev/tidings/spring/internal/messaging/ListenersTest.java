@@ -1,13 +1,13 @@
 package dev.tidings.spring.internal.messaging;
 
-import dev.tidings.deadletter.UnhandledFilter;
-import dev.tidings.Tidings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Publisher;
+import dev.tidings.Tidings;
+import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.spring.Database;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipArrived;
@@ -201,7 +201,11 @@ class ListenersTest {
             for (int call = 0; call < 2; call++)
                 assertThatThrownBy(() -> raiseFive(context, LogWritten::new))
                         .hasMessageContainingAll("LogWritten", "tidings.spring-events=true", "tidings.local-events");
-            assertThat(context.getBean(Tidings.class).retries().status(UnhandledFilter.ALL).waiting()).isZero();
+            assertThat(context.getBean(Tidings.class)
+                            .retries()
+                            .status(UnhandledFilter.ALL)
+                            .waiting())
+                    .isZero();
         });
     }
 
