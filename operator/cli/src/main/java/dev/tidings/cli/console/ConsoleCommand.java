@@ -9,6 +9,7 @@ import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.services.NamedServers;
 import dev.tidings.operations.services.Services;
+import java.io.Console;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -136,8 +138,10 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     /** Whoever reads a link can log in, so it stays out of files and logs. */
     private boolean printsLinks() {
-        var terminal = System.console();
-        return !printsNoLink && (wantsLinks || (terminal != null && terminal.isTerminal()));
+        boolean isTerminal = Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .isPresent();
+        return !printsNoLink && (wantsLinks || isTerminal);
     }
 
     private StandaloneConsole start() throws UnreachableException, IOException {
