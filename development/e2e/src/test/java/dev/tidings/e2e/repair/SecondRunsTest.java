@@ -275,16 +275,21 @@ class SecondRunsTest {
     }
 
     private static void randomIds(Company company) throws Exception {
-        var billing = company.open(
-                BILLING,
-                Subscription.of(BILLING)
-                        .onBatch(Placed.class, (messages, tx) -> messages.forEach(each -> bill(each, tx))));
+        var hasSeenList = new AtomicBoolean();
+        var billing =
+                company.open(BILLING, Subscription.of(BILLING).concurrency(1).onBatch(Placed.class, (messages, tx) -> {
+                    if (messages.size() > 1) hasSeenList.set(true);
+                    messages.forEach(each -> bill(each, tx));
+                }));
         var shop = company.open("shop", builder -> builder);
-        shop.place(0, 50);
-        await().until(() -> billing.count("inbox") == 50);
+        // A message that comes alone has stable ids.
+        for (int placed = 0; !hasSeenList.get(); placed += 50) {
+            shop.place(placed, placed + 50);
+            await().until(() -> billing.count("inbox") == shop.count("archive"));
+        }
         await().until(() -> billing.count("queue_cursor where state::text like '%\"hasRandomIds\": true%'") == 1);
         billing.backUp();
-        shop.place(50, 53);
+        shop.place(100_000, 100_003);
         awaitNoted(shop, BILLING);
         billing.restore();
 
