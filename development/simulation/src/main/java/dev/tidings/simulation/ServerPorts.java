@@ -86,7 +86,9 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
     private <T> T port(Class<T> type, Function<StoreParts, T> of) {
         return proxy(type, (proxy, method, arguments) -> {
             var call = type.getSimpleName() + "." + method.getName();
+            if (call.equals("OrderRecords.server")) return servers.number() + 1L;
             Real real = () -> servers.call(server -> of.apply(server.parts()), method, arguments);
+            if (call.equals("OrderRecords.requireServer")) return requireServer(call, (Long) arguments[1]);
             try {
                 return arguments != null && wiring.checksServer(call) ? checked(call, arguments, real) : real.call();
             } catch (SQLException e) {
@@ -110,6 +112,15 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
             }
             default -> real.call();
         };
+    }
+
+    private @Nullable Object requireServer(String call, long server) throws SQLException {
+        if (wiring.checksServer(call) && server != servers.number() + 1L) throw anotherServer();
+        return null;
+    }
+
+    private static SQLException anotherServer() {
+        return new SQLRecoverableException("the database is another server now", "08006");
     }
 
     /** On another server, the relay loses its lanes, so that it forgets its positions. */
@@ -136,7 +147,7 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
     private void arrive(Object reader) throws SQLException {
         boolean isAnother = isAnother(reader);
         known.put(reader, servers.number());
-        if (isAnother) throw new SQLRecoverableException("the database is another server now", "08006");
+        if (isAnother) throw anotherServer();
     }
 
     @Override

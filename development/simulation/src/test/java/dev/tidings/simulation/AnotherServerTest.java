@@ -17,6 +17,7 @@ import dev.tidings.testkit.internal.simulation.Wiring;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Failovers at moments that random schedules rarely hit. */
@@ -65,10 +66,20 @@ class AnotherServerTest {
 
     @Test
     void an_attempt_that_a_failover_has_cut_waits_for_its_lost_predecessor() {
+        assertThat(callsAfterFailover(true)).containsExactly(1, 2, 1, 2);
+    }
+
+    @Test
+    void an_attempt_that_begins_its_transaction_after_a_failover_waits_for_its_lost_predecessor() {
+        assertThat(callsAfterFailover(false)).containsExactly(1, 2, 1, 2);
+    }
+
+    /** The standby lacks the commit of the first event, and takes over while the second is handled. */
+    private List<Integer> callsAfterFailover(boolean beginsEarly) {
         var calls = new ArrayList<Integer>();
         var subscription = Subscription.of("q").on(Happened.class, (message, tx) -> {
             calls.add(message.data().number());
-            tx.connection(); // begins the transaction
+            if (beginsEarly) tx.connection();
             if (calls.size() == 1) servers.lag();
             if (calls.size() == 2) servers.promote();
         });
@@ -91,6 +102,6 @@ class AnotherServerTest {
         simulation.run(() -> calls.size() == 4, 100_000, Duration.ofMinutes(2));
 
         service.kill();
-        assertThat(calls).containsExactly(1, 2, 1, 2);
+        return calls;
     }
 }

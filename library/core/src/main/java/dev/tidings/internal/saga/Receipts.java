@@ -32,7 +32,7 @@ record Receipts(String queue, Deduplication usual, InboxMemory memory) implement
 
     /** The queue for replies to a retired version would keep the inbox from forgetting. */
     @Override
-    public void committed(Message<?> message) {
+    public void committed(InboundMessage inbound, Message<?> message) {
         if (!ReturnAddress.isQueue(queue)) memory.keeper().handled(InboxKey.of(queue, message));
     }
 }

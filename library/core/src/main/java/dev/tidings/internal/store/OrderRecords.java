@@ -1,5 +1,6 @@
 package dev.tidings.internal.store;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the instances of a service share about the order of their queues: since when a queue gets events, and who has its
- * turn (ADR 56). Each call is a transaction of its own. Thread-safe.
+ * turn (ADR 56). Each call without a connection is a transaction of its own. Thread-safe.
  */
 public interface OrderRecords {
 
@@ -64,6 +65,12 @@ public interface OrderRecords {
 
     /** Returns whether a newer event has {@linkplain #pass passed} this one, unless a person has replayed this one. */
     boolean isOvertaken(Event event) throws SQLException;
+
+    /** Identifies one run of one server. It is never 0. */
+    long server() throws SQLException;
+
+    /** Fails like a lost connection if the transaction runs on another {@link #server}. It may be a held write. */
+    void requireServer(Connection transaction, long server) throws SQLException;
 
     /**
      * @param wants whether the instance can read the queue now

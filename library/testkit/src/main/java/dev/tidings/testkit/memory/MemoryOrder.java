@@ -4,6 +4,9 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.store.ChainPlace;
 import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.OrderRecords;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -131,6 +134,16 @@ final class MemoryOrder implements OrderRecords {
                             .noneMatch(row -> row.replays > 0
                                     && event.id().equals(row.kept().id()));
         });
+    }
+
+    @Override
+    public long server() {
+        return 1;
+    }
+
+    @Override
+    public void requireServer(Connection transaction, long server) throws SQLException {
+        if (server != server()) throw new SQLRecoverableException("the database is another server now", "08006");
     }
 
     private static List<String> keyOf(Event event) {

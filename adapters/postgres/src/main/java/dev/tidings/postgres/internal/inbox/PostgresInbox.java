@@ -193,7 +193,9 @@ public final class PostgresInbox implements Inbox {
 
     /** Returns the exception for held writes, among which an entry of the inbox may be. */
     public static RuntimeException failureOfHeld(String what, SQLException cause) {
-        return isDuplicate(cause) ? new LastWrites.DuplicateException() : LastWrites.failure(what, asConflict(cause));
+        return isDuplicate(cause)
+                ? new LastWrites.DuplicateException()
+                : LastWrites.failure(what, PostgresOrder.asAnotherServer(asConflict(cause)));
     }
 
     /** Returns whether a held write has failed because the inbox has its key. */

@@ -2,15 +2,25 @@ package dev.tidings.postgres.internal.inbox;
 
 import dev.tidings.internal.store.OrderRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.postgres.internal.jdbc.HeldWrites;
+import dev.tidings.postgres.internal.jdbc.KnownServers;
 import dev.tidings.postgres.internal.jdbc.Schema;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.postgres.internal.jdbc.Statements;
 import dev.tidings.postgres.internal.jdbc.StoredText;
+import dev.tidings.postgres.internal.jdbc.Write;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLState;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The rows of {@code queue_start}, {@code queue_passed} and {@code queue_turn}, and the retention of links. */
@@ -35,6 +45,13 @@ public record PostgresOrder(Database database, Schema schema) implements OrderRe
     private static final String ANNOUNCE = "select {schema}.queue_announce(?, ?, ?)";
     private static final String PASS = "select {schema}.queue_pass(?, ?, ?, ?, ?)";
     private static final String IS_OVERTAKEN = "select {schema}.queue_is_overtaken(?, ?, ?, ?, ?)";
+
+    /** Each follower pays for it, so it is cheaper than the expression of {@link KnownServers}. */
+    private static final String SERVER = "select pg_postmaster_start_time()";
+
+    /** A held write must raise an error. */
+    private static final String REQUIRE_SERVER = "select 1 / (pg_postmaster_start_time() = ?)::int";
+
     private static final String FORGET_LINKS =
             "select {schema}.outbox_links_forget() + {schema}.queue_passed_forget() > 0";
 
@@ -90,6 +107,39 @@ public record PostgresOrder(Database database, Schema schema) implements OrderRe
                 event.publisher(),
                 event.stamp(),
                 event.id());
+    }
+
+    @Override
+    public long server() throws SQLException {
+        var startedAt = Statements.rows(database, SERVER, row -> row.getObject(1, OffsetDateTime.class));
+        return ChronoUnit.MICROS.between(Instant.EPOCH, startedAt.getFirst().toInstant());
+    }
+
+    @Override
+    public void requireServer(Connection transaction, long server) throws SQLException {
+        HeldWrites.Binding binding = (statement, before) -> {
+            SqlTimes.setTime(statement, before + 1, Instant.EPOCH.plus(server, ChronoUnit.MICROS));
+            return before + 1;
+        };
+        var write = new Write(REQUIRE_SERVER, binding, () -> "the server cannot be checked", null);
+        var held = HeldWrites.of(transaction);
+        if (held != null) {
+            held.add(write);
+            return;
+        }
+        try {
+            Write.sendAll(transaction, List.of(write));
+        } catch (SQLException e) {
+            throw asAnotherServer(e);
+        }
+    }
+
+    /** Returns the failure of {@link #REQUIRE_SERVER} as an outage. No other held write divides. */
+    static SQLException asAnotherServer(SQLException failure) {
+        return PSQLState.DIVISION_BY_ZERO.getState().equals(failure.getSQLState())
+                ? new SQLRecoverableException(
+                        "the database is another server now, or has restarted", PSQLState.CONNECTION_FAILURE.getState())
+                : failure;
     }
 
     @Override

@@ -57,8 +57,11 @@ public interface Deduplication {
     default void note(Supplier<Connection> transaction, List<Message<?>> messages)
             throws SQLException, HandledMeanwhileException {}
 
+    /** Keeps the transaction from committing on a server that may lack the predecessors of these messages. */
+    default void requireServer(Supplier<Connection> transaction, List<InboundMessage> messages) throws SQLException {}
+
     /** Reports the commit of a message. */
-    default void committed(Message<?> message) {}
+    default void committed(InboundMessage inbound, Message<?> message) {}
 
     /** Reports a failed attempt. Its cause may be a failover that has lost earlier commits too. */
     default void failed() {}

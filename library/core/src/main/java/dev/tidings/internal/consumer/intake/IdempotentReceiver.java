@@ -243,17 +243,26 @@ public final class IdempotentReceiver implements Deduplication {
             throw new HandledMeanwhileException();
     }
 
+    @Override
+    public void requireServer(Supplier<Connection> transaction, List<InboundMessage> messages) throws SQLException {
+        var connection = transaction.get();
+        LastWrites.held(connection, () -> {
+            questions.requireServer(connection, messages);
+            return messages;
+        });
+    }
+
     /** Tells the inbox how far this consumer has come. */
     @Override
-    public void committed(Message<?> message) {
+    public void committed(InboundMessage inbound, Message<?> message) {
         firstCopies.saw(message);
-        questions.committed(message);
+        questions.committed(inbound, message);
         memory.keeper().handled(InboxKey.of(queue, message));
     }
 
     @Override
     public void failed() {
-        questions.forgetHandled();
+        questions.distrustServer();
     }
 
     /** A stored message stays unless the inbox has its key: a claim that the transaction did not find proves no effect. */

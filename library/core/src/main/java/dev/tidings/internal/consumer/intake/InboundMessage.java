@@ -33,6 +33,7 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
 
     private volatile LookAhead.@Nullable Early early;
 
+    private volatile CurrentServer.Mark serverMark = CurrentServer.Mark.NONE;
     private volatile @Nullable EventLink link;
     private volatile boolean hasReadLink;
     private volatile boolean isInTurn;
@@ -168,6 +169,14 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
 
     final void early(LookAhead.Early early) {
         this.early = early;
+    }
+
+    final CurrentServer.Mark serverMark() {
+        return serverMark;
+    }
+
+    final void serverMark(CurrentServer.Mark mark) {
+        serverMark = mark;
     }
 
     /** A yes lasts for this delivery, because the source of a bare message depends on it. */

@@ -8,7 +8,10 @@ import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.InboxKey;
-import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the question to the inbox for each message of one queue, and knows when it needs none. Thread-safe. */
 final class InboxQuestions {
@@ -34,33 +37,38 @@ final class InboxQuestions {
             var predecessors = requireNonNull(order.predecessors());
             predecessors.received(link.own());
             predecessors.notePassing(inbound, link, message.source());
-            return about(inbound, key, link);
+            var predecessor = predecessors.of(inbound, link);
+            var server = predecessors.server();
+            var mark = new CurrentServer.Mark(predecessor == null ? server.last() : server.ask(), predecessor != null);
+            inbound.serverMark(mark);
+            return about(key, link, predecessor, mark.server());
         });
     }
 
     /** Returns the question for a delivery that nobody has decoded. It lacks a subject that only the body has. */
     Inbox.Sought beforeDecoding(InboundMessage inbound, InboxKey key) {
         var link = order.linkOf(inbound);
-        return link == null ? Inbox.Sought.of(key) : about(inbound, key, link);
+        if (link == null) return Inbox.Sought.of(key);
+        return about(key, link, requireNonNull(order.predecessors()).of(inbound, link), lastServer());
     }
 
-    private Inbox.Sought about(InboundMessage inbound, InboxKey key, EventLink link) {
-        var predecessor = requireNonNull(order.predecessors()).of(inbound, link);
+    long lastServer() {
+        var predecessors = order.predecessors();
+        return predecessors == null ? 0 : predecessors.server().last();
+    }
+
+    private Inbox.Sought about(
+            InboxKey key, EventLink link, Predecessors.@Nullable Predecessor predecessor, long server) {
+        if (predecessor == null) return new Inbox.Sought(key, link.subject());
+        boolean isDone = handled.has(
+                link.subject(), key.source().toString(), predecessor.entry().id(), versionOn(server));
         return new Inbox.Sought(
-                key,
-                link.subject(),
-                predecessor == null || isJustHandled(link, key.source(), predecessor)
-                        ? null
-                        : predecessor.keyIn(memory.inbox(), queue, key.source()));
+                key, link.subject(), isDone ? null : predecessor.keyIn(memory.inbox(), queue, key.source()));
     }
 
-    private boolean isJustHandled(EventLink link, URI source, Predecessors.Predecessor predecessor) {
-        return !requireNonNull(order.predecessors()).mayHaveLostCommits()
-                && handled.has(
-                        link.subject(),
-                        source.toString(),
-                        predecessor.entry().id(),
-                        requireNonNull(order.predecessors()).version());
+    private long versionOn(long server) {
+        return requireNonNull(order.predecessors()).version()
+                + server * 0x9e3779b97f4a7c15L; // small changes must not cancel out
     }
 
     /** Returns whether this instance knows that no earlier message holds up the sought one. */
@@ -78,13 +86,19 @@ final class InboxQuestions {
         return fromStore(() -> requireNonNull(order.predecessors()).isOvertaken(link, message.source()));
     }
 
-    void committed(Message<?> message) {
+    void requireServer(Connection transaction, List<InboundMessage> messages) throws SQLException {
         var predecessors = order.predecessors();
-        if (predecessors != null) handled.add(message, predecessors.version());
+        if (predecessors != null) predecessors.server().require(transaction, messages);
     }
 
-    void forgetHandled() {
-        handled.clear();
+    void committed(InboundMessage inbound, Message<?> message) {
+        if (order.predecessors() != null)
+            handled.add(message, versionOn(inbound.serverMark().server()));
+    }
+
+    void distrustServer() {
+        var predecessors = order.predecessors();
+        if (predecessors != null) predecessors.server().distrust();
     }
 
     /** Lets an event go on without its predecessor, unless the queue is owed that one or has just got it. */

@@ -1,7 +1,6 @@
 package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.Message;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** Remembers the last event of each subject that this instance has handled, so that its follower needs no lookup. Thread-safe. */
@@ -12,22 +11,14 @@ final class JustHandled {
     /** By the hash of a subject. A collision of slots costs a lookup. */
     private final AtomicLongArray events = new AtomicLongArray(SLOTS);
 
-    private final AtomicLong clears = new AtomicLong();
-
-    /** The step is large, because a seek lowers the version by one, and the two must not cancel out. */
-    void clear() {
-        clears.addAndGet(0x9e3779b97f4a7c15L);
-    }
-
     /** @param version an event is forgotten when this changes */
     void add(Message<?> event, long version) {
         var subject = event.subject();
-        if (subject != null)
-            events.set(slotOf(subject), hashOf(event.source().toString(), event.id()) + version + clears.get());
+        if (subject != null) events.set(slotOf(subject), hashOf(event.source().toString(), event.id()) + version);
     }
 
     boolean has(String subject, String source, String id, long version) {
-        return events.get(slotOf(subject)) == hashOf(source, id) + version + clears.get();
+        return events.get(slotOf(subject)) == hashOf(source, id) + version;
     }
 
     private static int slotOf(String subject) {

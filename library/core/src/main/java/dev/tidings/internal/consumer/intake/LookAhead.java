@@ -41,8 +41,8 @@ final class LookAhead implements SharedInboxQuery.Followers {
         this.waiting = waiting;
     }
 
-    /** The question about a delivery, with the time and the ended turns from before its query. */
-    record Early(SharedInboxQuery.Asked asked, long at, int turns) {}
+    /** The question about a delivery, with the time, the ended turns and the server from before its query. */
+    record Early(SharedInboxQuery.Asked asked, long at, int turns, long server) {}
 
     @Override
     public void addTo(List<SharedInboxQuery.Asked> query, int most) {
@@ -53,7 +53,7 @@ final class LookAhead implements SharedInboxQuery.Followers {
                     inbound.early() != null || inbound.redelivered() || inbound.claim() != null ? null : keyOf(inbound);
             if (key == null) continue;
             var asked = new SharedInboxQuery.Asked(questions.beforeDecoding(inbound, key), null);
-            inbound.early(new Early(asked, now, turns.get(slotOf(key.id()))));
+            inbound.early(new Early(asked, now, turns.get(slotOf(key.id())), questions.lastServer()));
             query.add(asked);
         }
     }
@@ -79,6 +79,8 @@ final class LookAhead implements SharedInboxQuery.Followers {
         var early = inbound.early();
         var key = sought.key();
         if (early == null || !covers(early.asked().message(), sought)) return false;
+        if (sought.predecessor() != null
+                && early.server() != inbound.serverMark().server()) return false;
         return memory.looks().answerOf(early.asked()) == DeduplicationResult.UNSEEN
                 && turns.get(slotOf(key.id())) == early.turns()
                 && memory.environment().nanoTime() - early.at() <= LONGEST_AGE.toNanos();

@@ -59,6 +59,7 @@ public final class Predecessors {
     private final KnownCursors cursors;
     private final OtherBindings others;
     private final StoreNews news;
+    private final CurrentServer server;
     private final Environment environment;
 
     /** The type of each own binding; empty for a pattern. */
@@ -116,6 +117,7 @@ public final class Predecessors {
         this.environment = memory.environment();
         this.others = new OtherBindings(environment);
         this.news = new StoreNews(environment);
+        this.server = new CurrentServer(records, environment);
         this.queue = subscription.queue();
         this.records = records;
         this.routing = routing;
@@ -180,9 +182,8 @@ public final class Predecessors {
         news.heard();
     }
 
-    /** Returns whether the store was away lately. A failover may then have lost what this instance has just handled. */
-    boolean mayHaveLostCommits() {
-        return news.mayBeMissed();
+    CurrentServer server() {
+        return server;
     }
 
     /** Returns whether the queue also waits for events that only another version handles. */

@@ -78,7 +78,7 @@ abstract sealed class Batch {
             return failed;
         }
         for (var item : handled) done.add(item.inbound());
-        for (var item : handled) parts.deduplication().committed(item.message());
+        for (var item : handled) parts.deduplication().committed(item.inbound(), item.message());
         logLines.forEach(Runnable::run);
         parts.report().handledTogether(messages(handled), swallowed, began);
         return NONE;
@@ -96,6 +96,10 @@ abstract sealed class Batch {
             swallowed.clear();
             logLines.clear();
             filling.of(transaction);
+            parts.deduplication()
+                    .requireServer(
+                            transaction::connection,
+                            handled.stream().map(Item::inbound).toList());
             parts.deduplication().note(transaction::connection, messages(handled));
             return handled;
         });

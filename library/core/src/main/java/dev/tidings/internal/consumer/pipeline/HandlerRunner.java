@@ -158,6 +158,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
                 var owner = requireNonNull(OwnedTransaction.behind(tx));
                 swallowed.set(owner.failures().takeOfHandler());
                 turn.guard(owner);
+                parts.deduplication().requireServer(tx::connection, List.of(attempt.message()));
                 parts.deduplication().note(tx::connection, List.of(message));
                 isSettled.set(copies.settleIn(tx, attempt.message()));
             };
@@ -166,7 +167,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
             parts.deduplication().skipIfHandled(attempt.message(), message);
             return DUPLICATE;
         }
-        parts.deduplication().committed(message);
+        parts.deduplication().committed(attempt.message(), message);
         if (!isSettled.get()) copies.settle(attempt.message());
         return new AttemptOutcome.Done(Result.HANDLED, swallowed.get());
     }
