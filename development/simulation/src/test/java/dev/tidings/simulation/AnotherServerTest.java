@@ -1,5 +1,6 @@
 package dev.tidings.simulation;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.PublishOptions;
@@ -72,6 +73,42 @@ class AnotherServerTest {
     @Test
     void an_attempt_that_begins_its_transaction_after_a_failover_waits_for_its_lost_predecessor() {
         assertThat(callsAfterFailover(false)).containsExactly(1, 2, 1, 2);
+    }
+
+    @Test
+    void a_duplicate_does_not_hide_an_effect_that_a_failover_has_lost() {
+        var calls = new AtomicInteger();
+        var subscription = Subscription.of("q").on(Happened.class, (message, tx) -> {
+            tx.connection();
+            if (calls.incrementAndGet() == 1) servers.lag();
+        });
+        var failover = new Mishaps() {
+            @Override
+            public void after(SimulatedProcess process, Call call) {
+                if (servers.isLagging() && call.toString().equals("Inbox.look")) servers.promote();
+            }
+        };
+        var service = start(failover, new Service.Application() {
+            @Override
+            public void configure(Tidings.Builder builder, SimulatedProcess process) {
+                builder.subscribe(subscription);
+            }
+
+            @Override
+            public void run(Tidings tidings) {
+                var options = PublishOptions.none().routingKey("simulation.happened.0").id("chosen");
+                tidings.inTransaction(tx -> {
+                    tx.publish(new Happened("ada", 1), options.subject("ada"));
+                    tx.publish(new Happened("ada", 1), options.subject("ada"));
+                });
+            }
+        });
+
+        simulation.run(() -> calls.get() == 2, 100_000, Duration.ofMinutes(2));
+        service.kill();
+
+        assertThat(servers.number()).isOne();
+        assertThat(calls).hasValue(2);
     }
 
     /** The standby lacks the commit of the first event, and takes over while the second is handled. */

@@ -20,7 +20,6 @@ import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.cursor.KnownCursors;
 import dev.tidings.internal.eventstore.EventEngine;
-import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.monitoring.HistoryRecorder;
 import dev.tidings.internal.outbox.Relay;
 import dev.tidings.internal.recurring.RecurringEngine;
@@ -69,7 +68,7 @@ final class WithStore extends Assembly {
         this.relay = Relay.of(store, broker, name, settings.relay(), environment);
         var strategy = relay.publishStrategy();
         this.unitOfWork = messaging.unitOfWork(transactions, strategy, store);
-        this.memory = InboxMemory.of(new LinkedInbox(store.inbox()), settings.inboxRetention(), broker, environment);
+        this.memory = InboxMemory.of(store, settings.inboxRetention(), broker, environment);
         var requests = messaging.requests(broker, format, transactions, environment);
         var recurring = new RecurringEngine(blueprint.application().recurring(), store, partsOfTicks(unitOfWork));
         var sagas = blueprint.application().sagas().isEmpty() ? null : newSagaEngine();

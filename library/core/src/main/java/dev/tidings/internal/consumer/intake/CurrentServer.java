@@ -1,5 +1,6 @@
 package dev.tidings.internal.consumer.intake;
 
+import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.internal.store.OrderRecords;
 import dev.tidings.spi.Environment;
 import java.sql.Connection;
@@ -10,10 +11,10 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The database server on which a queue has learned that an event is done. A failover may lose that commit without any
- * error, so the event's follower commits only on the same server (ADR 27). Thread-safe.
+ * The database server on which this instance has learned that a message is done. A failover may lose that commit without
+ * any error, so work that relies on it commits only on the same server (ADR 27). Thread-safe.
  */
-final class CurrentServer {
+public final class CurrentServer {
 
     /** An older answer would make a handler run twice after a harmless restart. */
     private static final Duration TRUSTED_FOR = Duration.ofSeconds(1);
@@ -73,7 +74,14 @@ final class CurrentServer {
             var mark = each.serverMark();
             if (!mark.isRequired() || mark.server() == required) continue;
             required = mark.server();
-            records.requireServer(transaction, required);
+            require(transaction, required);
         }
+    }
+
+    void require(Connection transaction, long server) throws SQLException {
+        LastWrites.held(transaction, () -> {
+            records.requireServer(transaction, server);
+            return server;
+        });
     }
 }

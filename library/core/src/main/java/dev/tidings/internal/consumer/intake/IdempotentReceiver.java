@@ -245,11 +245,7 @@ public final class IdempotentReceiver implements Deduplication {
 
     @Override
     public void requireServer(Supplier<Connection> transaction, List<InboundMessage> messages) throws SQLException {
-        var connection = transaction.get();
-        LastWrites.held(connection, () -> {
-            questions.requireServer(connection, messages);
-            return messages;
-        });
+        memory.server().require(transaction.get(), messages);
     }
 
     /** Tells the inbox how far this consumer has come. */
@@ -262,7 +258,7 @@ public final class IdempotentReceiver implements Deduplication {
 
     @Override
     public void failed() {
-        questions.distrustServer();
+        memory.server().distrust();
     }
 
     /** A stored message stays unless the inbox has its key: a claim that the transaction did not find proves no effect. */
@@ -274,15 +270,24 @@ public final class IdempotentReceiver implements Deduplication {
 
     private Admission skipDuplicate(InboundMessage inbound, Message<?> message) throws Exception {
         boolean isSettled = copies.settle(inbound);
-        // The publisher's archive may have only this later copy, so the inbox must remember as long.
-        if (!message.time().equals(TimeOrderedIds.timeOf(message.id())))
-            unitOfWork.bookkeeping().call(null, tx -> {
-                memory.noteReceipts(tx.connection(), queue, List.of(message));
-                return message;
-            });
+        if (!message.time().equals(TimeOrderedIds.timeOf(message.id()))) noteCopy(message);
         if (isSettled) log.info("duplicate skipped, {}; the message has taken effect", message);
         else logTakenOver(message);
         return Admission.DUPLICATE;
+    }
+
+    /**
+     * The publisher's archive may have only this later copy, so the inbox must remember as long. On a server that has lost
+     * the effect, the entry would keep healing from bringing the message back.
+     */
+    private void noteCopy(Message<?> message) throws Exception {
+        long server = fromStore(memory.server()::ask);
+        if (!isInInbox(message) && isUntouchedBySplit(message)) return;
+        unitOfWork.bookkeeping().call(null, tx -> {
+            memory.server().require(tx.connection(), server);
+            memory.noteReceipts(tx.connection(), queue, List.of(message));
+            return message;
+        });
     }
 
     static void logTakenOver(Message<?> message) {

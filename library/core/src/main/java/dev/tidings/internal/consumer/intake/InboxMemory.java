@@ -1,5 +1,6 @@
 package dev.tidings.internal.consumer.intake;
 
+import dev.tidings.internal.store.StoreParts;
 import dev.tidings.Message;
 import dev.tidings.internal.inbox.InboxKeeper;
 import dev.tidings.internal.inbox.LinkedInbox;
@@ -17,12 +18,13 @@ import java.util.List;
 import java.util.Map;
 
 /** The inbox with its reader and its keeper, which all consumers share. */
-public record InboxMemory(LinkedInbox inbox, SharedInboxQuery looks, InboxKeeper keeper, Environment environment) {
+public record InboxMemory(LinkedInbox inbox, SharedInboxQuery looks, InboxKeeper keeper, CurrentServer server, Environment environment) {
 
     /** @param retention how long the inbox remembers a message */
-    public static InboxMemory of(LinkedInbox inbox, Duration retention, Broker broker, Environment environment) {
+    public static InboxMemory of(StoreParts store, Duration retention, Broker broker, Environment environment) {
+        var inbox = new LinkedInbox(store.inbox());
         var keeper = new InboxKeeper(inbox, retention, new SlowestPartition(broker, environment));
-        return new InboxMemory(inbox, new SharedInboxQuery(inbox), keeper, environment);
+        return new InboxMemory(inbox, new SharedInboxQuery(inbox), keeper, new CurrentServer(store.order(), environment), environment);
     }
 
     InboxKey keyOf(String queue, Message<?> message) {

@@ -8,9 +8,6 @@ import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.EventLink;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.InboxKey;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the question to the inbox for each message of one queue, and knows when it needs none. Thread-safe. */
@@ -38,7 +35,7 @@ final class InboxQuestions {
             predecessors.received(link.own());
             predecessors.notePassing(inbound, link, message.source());
             var predecessor = predecessors.of(inbound, link);
-            var server = predecessors.server();
+            var server = memory.server();
             var mark = new CurrentServer.Mark(predecessor == null ? server.last() : server.ask(), predecessor != null);
             inbound.serverMark(mark);
             return about(key, link, predecessor, mark.server());
@@ -49,12 +46,7 @@ final class InboxQuestions {
     Inbox.Sought beforeDecoding(InboundMessage inbound, InboxKey key) {
         var link = order.linkOf(inbound);
         if (link == null) return Inbox.Sought.of(key);
-        return about(key, link, requireNonNull(order.predecessors()).of(inbound, link), lastServer());
-    }
-
-    long lastServer() {
-        var predecessors = order.predecessors();
-        return predecessors == null ? 0 : predecessors.server().last();
+        return about(key, link, requireNonNull(order.predecessors()).of(inbound, link), memory.server().last());
     }
 
     private Inbox.Sought about(
@@ -86,19 +78,9 @@ final class InboxQuestions {
         return fromStore(() -> requireNonNull(order.predecessors()).isOvertaken(link, message.source()));
     }
 
-    void requireServer(Connection transaction, List<InboundMessage> messages) throws SQLException {
-        var predecessors = order.predecessors();
-        if (predecessors != null) predecessors.server().require(transaction, messages);
-    }
-
     void committed(InboundMessage inbound, Message<?> message) {
         if (order.predecessors() != null)
             handled.add(message, versionOn(inbound.serverMark().server()));
-    }
-
-    void distrustServer() {
-        var predecessors = order.predecessors();
-        if (predecessors != null) predecessors.server().distrust();
     }
 
     /** Lets an event go on without its predecessor, unless the queue is owed that one or has just got it. */

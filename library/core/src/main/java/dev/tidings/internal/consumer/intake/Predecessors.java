@@ -59,7 +59,6 @@ public final class Predecessors {
     private final KnownCursors cursors;
     private final OtherBindings others;
     private final StoreNews news;
-    private final CurrentServer server;
     private final Environment environment;
 
     /** The type of each own binding; empty for a pattern. */
@@ -117,7 +116,6 @@ public final class Predecessors {
         this.environment = memory.environment();
         this.others = new OtherBindings(environment);
         this.news = new StoreNews(environment);
-        this.server = new CurrentServer(records, environment);
         this.queue = subscription.queue();
         this.records = records;
         this.routing = routing;
@@ -180,10 +178,6 @@ public final class Predecessors {
     /** Reports that the store has told whether the starts have changed. */
     public void heardFromStore() {
         news.heard();
-    }
-
-    CurrentServer server() {
-        return server;
     }
 
     /** Returns whether the queue also waits for events that only another version handles. */

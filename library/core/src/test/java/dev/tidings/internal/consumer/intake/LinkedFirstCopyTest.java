@@ -45,7 +45,7 @@ class LinkedFirstCopyTest {
         var incoming = new IncomingMessage(queue, "", "", properties, new byte[0]);
         var delivery = stub(Delivery.class, Map.of("message", incoming, "redelivered", false));
         var memory = new InboxMemory(
-                inbox, new SharedInboxQuery(inbox), null, stub(Environment.class, Map.of("now", NOW, "nanoTime", 0L)));
+                inbox, new SharedInboxQuery(inbox), null, null, stub(Environment.class, Map.of("now", NOW, "nanoTime", 0L)));
         return new IdempotentReceiver(
                         queue,
                         memory,
