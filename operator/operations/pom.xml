@@ -79,7 +79,6 @@
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-json</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -138,7 +138,7 @@ groups:
           summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} still waits for its move"
           action: "Run tidings doctor. Finish or undo the deployment."
       - alert: TidingsLeftOver
-        expr: max by (job, messaging_destination_name) (tidings_trouble{code=~"queue-renamed|queue-left|binding-left"})
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code=~"queue-left|binding-left"})
         for: 5m
         labels: {severity: ticket}
         annotations:

@@ -11,6 +11,7 @@ create table inbox (
     time       timestamptz not null,
     handled_at timestamptz not null default clock_timestamp(),
     run        text,
+    content    bigint,
     PRIMARY KEY (consumer, source, id, "time")
 ) partition by RANGE ("time");
 

@@ -90,6 +90,14 @@ create table service_link (
     PRIMARY KEY (queue, former, type)
 );
 
+-- The application that may use this schema. If several have used it before this table, they all may.
+create table service_owner (
+    names     text[] not null,
+    singleton boolean not null default true,
+    PRIMARY KEY (singleton),
+    CHECK (singleton)
+);
+
 create table service_publication (
     source      text not null,
     type        text not null,

@@ -92,9 +92,9 @@ public final class ForeignMessage {
 
     /**
      * Sets when the sender first sent the message. All its copies must have about the same time. Without one, Tidings takes
-     * the present, and reports {@code risky-setup}, because it cannot tell a very late copy from a new message.
+     * the present, and remembers the id for a year, because it cannot tell a very late copy from a new message.
      *
-     * @param time {@link Message#UNKNOWN_TIME} says that the sender has none, and ends the report
+     * @param time with {@link Message#UNKNOWN_TIME}, the id is remembered only as long as others
      */
     public ForeignMessage time(@Nullable Instant time) {
         return new ForeignMessage(identity, body, subject, time, headers);

@@ -19,11 +19,12 @@ import java.lang.annotation.Target;
  * unreadable after an erasure; Tidings warns of it. If you mark a component of a snapshot later, empty the table
  * {@code event_state}, which still has its plain text.
  *
- * <p>A subscriber without the key needs this mark only on components that are no text. With a store, it then needs a
- * master key of its own. An upcaster sees decrypted values. Without the key it sees a text that begins with
+ * <p>Other services have no key, and park a message whose class has such a component, unless they
+ * {@linkplain Tidings.Builder#expectErased expect that}. They then need this mark only on components that are no text, and
+ * with a store a master key of their own. An upcaster sees decrypted values. Without the key it sees a text that begins with
  * {@code tidings:personal:}, which it may move but not change.
  *
- * <p>In stored texts of exceptions, Tidings hides each decrypted value of three or more characters. It misses changed
+ * <p>In the texts of exceptions, Tidings hides each decrypted value of three or more characters. It misses changed
  * values, such as a name in capitals.
  */
 @Documented

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  * A message that Tidings publishes at each tick of a cron expression, once for all instances of the application.
  * Immutable. Needs a store, whose clock decides when a tick is due.
  *
- * <p><b>Downtime.</b> A tick that is late is still published. It is skipped only if it is more than ten minutes late
- * and a later tick is due as well. The first start publishes no tick of the past.
+ * <p><b>Downtime.</b> Each missed tick of the last seven days is published, up to the newest 1,000. The newest missed tick
+ * comes at any age. The first start publishes no tick of the past. See {@link #skipMissed()}.
  *
  * <p><b>One at a time.</b> In each queue, the handler of a tick begins only when no other tick of this name is running
  * on any instance. Late ticks may run in any order. A tick that waits for its retry, or is a dead letter, holds up no
@@ -36,6 +36,7 @@ public final class Recurring {
     private final Class<? extends Record> type;
     private final Function<ZonedDateTime, ? extends Record> message;
     private final boolean allowsOverlap;
+    private final boolean skipsMissed;
 
     private Recurring(
             String name,
@@ -49,15 +50,17 @@ public final class Recurring {
         this.type = requireNonNull(type, "type");
         this.message = requireNonNull(message, "message");
         this.allowsOverlap = false;
+        this.skipsMissed = false;
     }
 
-    private Recurring(Recurring other, boolean allowsOverlap) {
+    private Recurring(Recurring other, boolean allowsOverlap, boolean skipsMissed) {
         this.name = other.name;
         this.cron = other.cron;
         this.zone = other.zone;
         this.type = other.type;
         this.message = other.message;
         this.allowsOverlap = allowsOverlap;
+        this.skipsMissed = skipsMissed;
     }
 
     /**
@@ -67,7 +70,7 @@ public final class Recurring {
      * @param cron six fields, as in Spring: second, minute, hour, day of the month, month, day of the week
      * @param type an event or a command
      * @param message makes the data for a tick. It runs outside a transaction, and may run on several instances for
-     *     one tick, so it must have no effect. If it throws, Tidings tries the tick ten times
+     *     one tick, so it must have no effect. If it throws, Tidings tries again, and later ticks wait
      * @throws ConfigurationException if the name or the expression is not valid, or the expression has no tick
      */
     public static <T extends Record> Recurring of(
@@ -85,7 +88,17 @@ public final class Recurring {
 
     /** Returns a recurring message whose ticks may be handled at the same time, like any other messages. */
     public Recurring allowOverlap() {
-        return new Recurring(this, true);
+        return new Recurring(this, true, skipsMissed);
+    }
+
+    /** Returns a recurring message that publishes only the newest of several ticks that are due. */
+    public Recurring skipMissed() {
+        return new Recurring(this, allowsOverlap, true);
+    }
+
+    /** Returns whether only the newest of several due ticks is published. Default false. */
+    public boolean skipsMissed() {
+        return skipsMissed;
     }
 
     /** Returns whether several ticks may be handled at the same time. Default false. */

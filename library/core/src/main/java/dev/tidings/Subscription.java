@@ -246,7 +246,7 @@ public interface Subscription {
 
     /**
      * Says that other programs send only one message of each type for each subject, so that its subject may be its id.
-     * Without it, Tidings reports such messages as {@code risky-setup}, because it skips the later ones as duplicates.
+     * Without it, a subscription cannot take both from one place.
      */
     Subscription idIsSubject();
 
@@ -329,6 +329,18 @@ public interface Subscription {
      * fetches them from the archives of their publishers.
      */
     Subscription withoutHealing();
+
+    /**
+     * Skips each message whose id is known, as for a sender that repeats a message with a new timestamp in its data. By
+     * default, a message with another type or other data becomes a dead letter.
+     */
+    Subscription skipReusedIds();
+
+    /**
+     * Takes the queue over from another application, which then cannot start with it any more. Without this, the start fails
+     * if the queue has another {@linkplain Tidings.Builder#owner owner}.
+     */
+    Subscription takenFrom(String owner);
 
     /** Wraps the handlers that were added so far, for frameworks that bind a context to the thread. */
     Subscription around(UnaryOperator<MessageHandler<?>> wrapping);

@@ -11,6 +11,7 @@ import dev.tidings.internal.assembly.Assembly;
 import dev.tidings.internal.assembly.Blueprint;
 import dev.tidings.internal.assembly.Lifecycle;
 import dev.tidings.internal.bridge.Received;
+import dev.tidings.internal.change.Ownership;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.store.ArchiveSettings;
@@ -84,8 +85,24 @@ public final class Tidings implements AutoCloseable {
         lifecycle.start();
     }
 
-    /** Returns a publisher that sends straight to the broker, without a transaction, and waits for the confirm. */
+    /**
+     * Starts as {@link #start()} does, but the subscriptions, sagas, projections and recurring messages wait for that call.
+     * Meanwhile the queues collect their messages, and publishing works.
+     */
+    public void startWithoutConsuming() {
+        lifecycle.startWithoutConsuming();
+    }
+
+    /**
+     * Returns a publisher that sends straight to the broker, and waits for the confirm. Within a transaction of a database,
+     * such as that of a handler, its calls throw an {@link IllegalStateException}.
+     */
     public Publisher publisher() {
+        return parts.publisher();
+    }
+
+    /** Returns a {@link #publisher()} that also works within a transaction. A rollback does not take its messages back. */
+    public Publisher immediatePublisher() {
         return parts.messaging.publisher();
     }
 
@@ -342,6 +359,9 @@ public final class Tidings implements AutoCloseable {
         private final List<Recurring> recurring = new ArrayList<>();
         private final List<TidingsListener> listeners = new ArrayList<>();
         private List<String> masterKeys = List.of();
+        private Set<String> expectedErased = Set.of();
+        private @Nullable String owner;
+        private boolean allowsOtherTransport;
         private MessageTracing tracing = MessageTracing.NONE;
         private Interception interception = Interception.NONE;
         private boolean recordHistory;
@@ -639,6 +659,35 @@ public final class Tidings implements AutoCloseable {
         }
 
         /**
+         * Lets handlers read the {@link Personal} values of other services as erased. By default, a message becomes a dead
+         * letter if its class has such a value, because only its publisher has the key.
+         *
+         * @param types names on the wire, such as {@code customer.registered}
+         */
+        public Builder expectErased(String... types) {
+            this.expectedErased = Set.copyOf(List.of(types));
+            return this;
+        }
+
+        /**
+         * Sets the name under which this application owns its store and its queues. The start fails if they have another
+         * owner. Default: the source. Set it to the former source if that changes, or if the roles of one service differ in it.
+         */
+        public Builder owner(String owner) {
+            this.owner = owner;
+            return this;
+        }
+
+        /**
+         * Lets this instance start although another one uses the store with another transport. Neither may publish then,
+         * because each instance sends the messages of all.
+         */
+        public Builder besideOtherTransport() {
+            this.allowsOtherTransport = true;
+            return this;
+        }
+
+        /**
          * Returns the instance, which is not started yet.
          *
          * @throws ConfigurationException if a part is missing or does not fit the others; the text says which
@@ -658,6 +707,8 @@ public final class Tidings implements AutoCloseable {
                     heals,
                     limits,
                     masterKeys,
+                    expectedErased,
+                    new Ownership(owner == null ? application.source().toString() : owner, allowsOtherTransport),
                     startTimeout,
                     drainTimeout,
                     failFast);

@@ -1,7 +1,7 @@
 package dev.tidings.contracts;
 
 import dev.tidings.internal.text.LogText;
-import dev.tidings.internal.text.SavedText;
+import dev.tidings.json.internal.JsonBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The files of contracts and samples, as editors, formatters, file managers and merges leave them. */
 final class ContractFiles {
 
+    private static final Pattern MERGE_MARKER = Pattern.compile("(?m)^(<{7}|={7}|>{7}|\\|{7})");
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -62,10 +63,17 @@ final class ContractFiles {
     static String json(String name, byte[] content) {
         String text;
         try {
-            text = SavedText.of(content);
+            text = JsonBytes.textOf(content);
         } catch (IllegalArgumentException e) {
             throw refusal(name, String.valueOf(e.getMessage()));
         }
+        if (text.isBlank()) throw refusal(name, "is empty.");
+        var marker = MERGE_MARKER.matcher(text);
+        if (marker.find())
+            throw refusal(
+                    name,
+                    "has a merge marker in line "
+                            + text.substring(0, marker.end()).lines().count() + ". Resolve the conflict.");
         try (var parser = JSON.createParser(text)) {
             try {
                 parser.nextToken();

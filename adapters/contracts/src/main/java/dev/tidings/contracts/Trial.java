@@ -2,7 +2,7 @@ package dev.tidings.contracts;
 
 import dev.tidings.contracts.Witnesses.Weight;
 import dev.tidings.contracts.Witnesses.Witness;
-import dev.tidings.internal.text.SavedText;
+import dev.tidings.json.internal.JsonBytes;
 import dev.tidings.spi.InvalidMessageException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,9 +64,10 @@ record Trial(Contract accepted, Wire wire, boolean hasKey) {
     private static List<String> linesOf(Path file) {
         if (!Files.exists(file)) return List.of();
         try {
-            var content = Files.readAllBytes(file);
-            if (SavedText.decoded(content).isBlank()) return List.of();
-            return SavedText.of(content).lines().map(String::strip).toList();
+            return JsonBytes.textOf(Files.readAllBytes(file))
+                    .lines()
+                    .map(String::strip)
+                    .toList();
         } catch (IllegalArgumentException e) {
             throw new ContractException(List.of(file + " " + e.getMessage()));
         } catch (IOException e) {

@@ -1,9 +1,12 @@
 package dev.tidings.json;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tidings.json.internal.values.DeclaredNulls;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonNaming;
@@ -15,6 +18,7 @@ import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Gives each member its other spelling as an alias. Otherwise an optional member in that spelling would be unknown, and
@@ -26,15 +30,31 @@ final class BothSpellings extends NopAnnotationIntrospector {
 
     private final JacksonAnnotationIntrospector annotations = new JacksonAnnotationIntrospector();
     private final MemberNames written;
+    private final boolean namesOwnMessages;
 
-    BothSpellings(MemberNames written) {
+    BothSpellings(MemberNames written, boolean namesOwnMessages) {
         this.written = written;
+        this.namesOwnMessages = namesOwnMessages;
+    }
+
+    /** Returns a mapper that writes as this one does. With a naming strategy other than snake_case, it is the same. */
+    static JsonMapper addedTo(JsonMapper mapper) {
+        var config = mapper.deserializationConfig();
+        var strategy = config.getPropertyNamingStrategy();
+        boolean isSnake = strategy instanceof PropertyNamingStrategies.SnakeCaseStrategy;
+        if ((strategy != null && !isSnake)
+                || config.getAnnotationIntrospector().allIntrospectors().stream()
+                        .anyMatch(BothSpellings.class::isInstance)) return mapper;
+        var builder = mapper.rebuild();
+        var both = new BothSpellings(isSnake ? MemberNames.SNAKE_CASE : MemberNames.CAMEL_CASE, false);
+        return builder.annotationIntrospector(AnnotationIntrospector.pair(both, builder.annotationIntrospector()))
+                .build();
     }
 
     /** Tidings' own messages keep their names, so that each instance reads them whatever its setting is. */
     @Override
     public @Nullable Object findNamingStrategy(MapperConfig<?> config, AnnotatedClass type) {
-        return isOwn(type.getRawType()) ? PropertyNamingStrategies.LOWER_CAMEL_CASE : null;
+        return namesOwnMessages && isOwn(type.getRawType()) ? PropertyNamingStrategies.LOWER_CAMEL_CASE : null;
     }
 
     private static boolean isOwn(Class<?> type) {
@@ -55,13 +75,22 @@ final class BothSpellings extends NopAnnotationIntrospector {
     private @Nullable String otherSpelling(MapperConfig<?> config, AnnotatedMember member) {
         var owner = member.getDeclaringClass();
         if (owner.isEnum() || owner.isAnnotationPresent(JsonNaming.class)) return null;
+        if (isOwn(owner) && !namesOwnMessages) return null;
         var explicit = annotations.findNameForDeserialization(config, member);
         if (explicit != null && explicit.hasSimpleName()) return null;
         var java = javaName(config, member);
         if (java == null) return null;
         var snake = PropertyNamingStrategies.SNAKE_CASE.nameForField(config, null, java);
-        if (snake.equals(java)) return null;
+        if (snake.equals(java) || hasMember(owner, snake)) return null;
         return written == MemberNames.SNAKE_CASE && !isOwn(owner) ? java : snake;
+    }
+
+    private static boolean hasMember(Class<?> owner, String name) {
+        return Stream.of(owner.getDeclaredFields()).anyMatch(field -> {
+            var renamed = field.getAnnotation(JsonProperty.class);
+            return field.getName().equals(name)
+                    || (renamed != null && renamed.value().equals(name));
+        });
     }
 
     private @Nullable String javaName(MapperConfig<?> config, AnnotatedMember member) {

@@ -123,16 +123,14 @@ final class ClassBinding {
                         .anyMatch(each -> each.javaClass() != type && type.isAssignableFrom(each.javaClass()));
     }
 
-    /** Does not refuse, because services that all ignore an annotation understand each other. */
-    void reportIgnoredAnnotations() {
-        types.all().stream()
-                .filter(type -> type.codec() == null)
-                .flatMap(type -> IgnoredAnnotations.in(type.javaClass(), mapper).stream())
-                .distinct()
-                .forEach(ignored -> log.warn(
-                        "{}; a service on the other Jackson has other JSON for this class. If there is none, remove the"
-                                + " annotation. Otherwise let the queues run empty, and then use that Jackson as the EventMapper",
-                        ignored));
+    /** @throws ConfigurationException if a service on the other Jackson would have other JSON for a class */
+    void refuseIgnoredAnnotations() {
+        for (var type : types.all())
+            if (type.codec() == null)
+                for (var ignored : IgnoredAnnotations.in(type.javaClass(), mapper))
+                    throw new ConfigurationException(ignored
+                            + ". Remove the annotation, or use a mapper of that Jackson: pass it to"
+                            + " CloudEventsJson.withEventMapper; in Spring, define an EventMapper bean.");
     }
 
     /** Keeps the text of each number, so that only the application's mapper rounds it. */

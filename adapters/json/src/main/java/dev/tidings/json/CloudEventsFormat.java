@@ -227,7 +227,7 @@ final class CloudEventsFormat implements MessageFormat {
     }
 
     JsonMapper dataMapper() {
-        return binding.mapper();
+        return binding.declaredMapper();
     }
 
     @Override
@@ -239,7 +239,7 @@ final class CloudEventsFormat implements MessageFormat {
     public void requireWritable(MessageTypes types) {
         types.all().forEach(type -> binding.requireWritable(type.dataClass()));
         var classes = messages.classes();
-        if (classes != null) classes.reportIgnoredAnnotations();
+        if (classes != null) classes.refuseIgnoredAnnotations();
     }
 
     @Override

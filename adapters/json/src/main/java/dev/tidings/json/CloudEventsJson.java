@@ -38,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <p><b>Data</b> of an {@link dev.tidings.EventClass} is left to its {@link EventMapper}. Other data must fit the
  * record. Nothing is converted, for example a number to a text. Each component must be
  * present and not null, in nested records too, unless its type is {@code Optional} or {@code @Nullable}.
- * Unknown members are ignored. If a constructor throws, the message is refused. A refusal names the place,
+ * A member may be in camelCase or in snake_case. Unknown members are ignored. If a constructor throws, the message is refused. A refusal names the place,
  * {@code $.data.email}, and never the value. A component with {@link dev.tidings.Personal} is a text that begins with
  * {@value dev.tidings.spi.PersonalCipher#MARK}. Only registered types are created; a message cannot name a class.
  */

@@ -67,7 +67,10 @@ final class DataBinding {
 
     DataBinding(JsonMapper application, boolean allowsNulls) {
         this(
-                new Shared(application, StrictBinding.of(application, new PersonalValues(), allowsNulls), allowsNulls),
+                new Shared(
+                        application,
+                        StrictBinding.of(BothSpellings.addedTo(application), new PersonalValues(), allowsNulls),
+                        allowsNulls),
                 null);
     }
 
@@ -99,6 +102,11 @@ final class DataBinding {
 
     JsonMapper mapper() {
         return mapper;
+    }
+
+    /** Lacks the second spellings that the application has not asked for, because contract files list each alias. */
+    JsonMapper declaredMapper() {
+        return StrictBinding.of(shared.application(), new PersonalValues(), shared.allowsNulls());
     }
 
     OwnForms ownForms() {

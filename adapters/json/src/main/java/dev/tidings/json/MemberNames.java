@@ -13,8 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>An upcaster sees the data as it was written, and may add a member in either spelling. Below {@code JsonUnwrapped}
  * with a prefix or a suffix, only one spelling is read, and an optional value in the other is lost: fix those names
- * with {@code JsonProperty} before a switch. Do not switch with Jackson's own naming strategy, which reads only one
- * spelling.
+ * with {@code JsonProperty} before a switch.
  */
 public enum MemberNames {
 
@@ -22,8 +21,8 @@ public enum MemberNames {
     SNAKE_CASE,
 
     /**
-     * Writes {@code userId}, as the default mapper does. Unlike that, it also reads {@code user_id}. Use it as the step
-     * before {@link #SNAKE_CASE}, and to switch back.
+     * Writes {@code userId}, as the default mapper does. Unlike that, it lets the service's contracts say that it also reads
+     * {@code user_id}.
      */
     CAMEL_CASE;
 
@@ -34,7 +33,7 @@ public enum MemberNames {
     public JsonMapper mapper() {
         var builder = JsonMapper.builder();
         builder.annotationIntrospector(
-                AnnotationIntrospector.pair(new BothSpellings(this), builder.annotationIntrospector()));
+                AnnotationIntrospector.pair(new BothSpellings(this, true), builder.annotationIntrospector()));
         if (this == SNAKE_CASE) builder.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
         return builder.build();
     }

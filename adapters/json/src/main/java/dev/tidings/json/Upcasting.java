@@ -1,6 +1,7 @@
 package dev.tidings.json;
 
 import dev.tidings.Upcaster;
+import dev.tidings.Upcaster.Unversioned;
 import dev.tidings.json.internal.values.StoredLimits;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
@@ -12,12 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,8 +26,6 @@ import tools.jackson.databind.util.TokenBuffer;
 final class Upcasting {
 
     static final Upcasting NONE = new Upcasting(Map.of(), null);
-
-    private static final Logger log = LoggerFactory.getLogger(CloudEventsJson.class);
 
     /** The schemas of Tidings end with the version. */
     private static final Pattern SCHEMA = Pattern.compile("urn:tidings:schema:.*:(\\d{1,9}\\.\\d{1,9}\\.\\d{1,9})");
@@ -62,11 +59,35 @@ final class Upcasting {
         }
     }
 
-    /** @param version of the data after this step */
-    private record Step(Version version, Upcaster upcaster) {
+    /**
+     * @param version of the data after this step
+     * @param isInDoubt whether the data may have had this change
+     */
+    private record Step(Version version, Upcaster upcaster, boolean isInDoubt) {
 
         static Step of(Upcaster upcaster) {
-            return new Step(Version.of(upcaster.version()), upcaster);
+            return new Step(Version.of(upcaster.version()), upcaster, false);
+        }
+
+        void applyTo(Map<String, Object> data) {
+            if (!isInDoubt) upcaster.change().accept(data);
+            else if (wouldChange(data))
+                throw new InvalidMessageException(
+                        Reason.INVALID_DATA,
+                        "it has no version, and the upcaster to " + upcaster.version()
+                                + " would change it. Let its sender"
+                                + " set dataschema, or call unversioned(OLDER) or unversioned(CURRENT) on the upcaster");
+        }
+
+        private boolean wouldChange(Map<String, Object> data) {
+            var before = JSON.writeValueAsString(data);
+            var copy = JSON.readValue(before, OBJECT);
+            try {
+                upcaster.change().accept(copy);
+                return !JSON.readTree(JSON.writeValueAsString(copy)).equals(JSON.readTree(before));
+            } catch (RuntimeException e) {
+                return true;
+            }
         }
 
         boolean isAfter(Version other) {
@@ -83,22 +104,30 @@ final class Upcasting {
         private static final int MOST_KNOWN = 100;
 
         private final List<Step> steps;
-        private final AtomicBoolean hasSeenNoVersion = new AtomicBoolean();
         private final Map<String, List<Step>> bySchema = new ConcurrentHashMap<>();
 
         Chain(List<Step> steps) {
             this.steps = steps;
         }
 
-        List<Step> after(String dataschema) {
+        List<Step> after(@Nullable String dataschema) {
+            if (dataschema == null) return withoutVersion();
             var known = bySchema.get(dataschema);
             if (known != null) return known;
             var schema = SCHEMA.matcher(dataschema);
-            if (!schema.matches()) return List.of();
+            if (!schema.matches()) return withoutVersion();
             var version = Version.of(schema.group(1));
             var left = steps.stream().filter(step -> step.isAfter(version)).toList();
             if (bySchema.size() < MOST_KNOWN) bySchema.put(dataschema, left);
             return left;
+        }
+
+        private List<Step> withoutVersion() {
+            return steps.stream()
+                    .filter(step -> step.upcaster().unversioned() != Unversioned.CURRENT)
+                    .map(step -> new Step(
+                            step.version(), step.upcaster(), step.upcaster().unversioned() == Unversioned.UNKNOWN))
+                    .toList();
         }
     }
 
@@ -147,17 +176,14 @@ final class Upcasting {
 
     /** @param dataschema null if the message has none */
     TokenBuffer upcast(TokenBuffer data, String type, @Nullable String dataschema) {
-        var chain = dataschema == null ? byType.get(type) : null;
-        if (chain != null && !chain.hasSeenNoVersion.getAndSet(true))
-            log.warn(
-                    "message has no version, so no upcaster runs for it, type={}; if it may be old, give it the attribute"
-                            + " dataschema, or accept it with the header ce_dataschema. This is logged once",
-                    type);
-        var steps = dataschema == null ? List.<Step>of() : steps(type, dataschema);
+        var steps = steps(type, dataschema);
+        // An upcaster cannot change data that is an array, so no doubt is left.
+        if (data.firstToken() == JsonToken.START_ARRAY)
+            steps = steps.stream().filter(step -> !step.isInDoubt()).toList();
         return steps.isEmpty() && !decrypts() ? data : changed(data, type, steps);
     }
 
-    private List<Step> steps(String type, String dataschema) {
+    private List<Step> steps(String type, @Nullable String dataschema) {
         var chain = byType.get(type);
         return chain == null ? List.of() : chain.after(dataschema);
     }
@@ -167,7 +193,7 @@ final class Upcasting {
             if (!parser.currentToken().isStructStart()) return data; // the caller reports the fault
             Map<String, Object> object = JSON.readValue(parser, OBJECT);
             if (cipher != null) decrypt(object, cipher);
-            for (var step : steps) step.upcaster().change().accept(object);
+            for (var step : steps) step.applyTo(object);
             var changed = TokenBuffer.forGeneration();
             JSON.writeValue(changed, object);
             return changed;

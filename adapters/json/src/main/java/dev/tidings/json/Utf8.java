@@ -1,8 +1,8 @@
 package dev.tidings.json;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tidings.json.internal.JsonBytes;
 import dev.tidings.json.internal.values.Quoted;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
@@ -10,14 +10,11 @@ import dev.tidings.spi.InvalidMessageException.Reason;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
-import org.jspecify.annotations.Nullable;
 
 /** A body in UTF-8 without a byte order mark, converted if its content type declares another charset. */
 @SuppressWarnings("ArrayRecordComponent") // a body, as in IncomingMessage
 record Utf8(byte[] bytes, int offset) {
 
-    private static final String CHARSET = "charset=";
     private static final int LENGTH_OF_MARK = 3;
 
     int length() {
@@ -27,11 +24,8 @@ record Utf8(byte[] bytes, int offset) {
     /** @throws InvalidMessageException if the body is not in the declared charset; names the charset */
     static Utf8 of(IncomingMessage incoming) {
         var body = incoming.body();
-        var declared = charsetOf(incoming.properties().contentType());
-        if (declared != null && !declared.equalsIgnoreCase("utf-8")) {
-            var charset = charset(declared);
-            if (!charset.equals(UTF_8) && !charset.equals(US_ASCII)) return withoutMark(converted(body, charset));
-        }
+        var charset = charsetOf(incoming);
+        if (!charset.equals(UTF_8)) return withoutMark(converted(body, charset));
         if (isMark(body, 0xFE, 0xFF) || isMark(body, 0xFF, 0xFE))
             throw malformed("the body is UTF-16 or UTF-32, but its content type does not declare it");
         return withoutMark(body);
@@ -47,35 +41,18 @@ record Utf8(byte[] bytes, int offset) {
         return true;
     }
 
-    /** Returns the charset parameter of the content type, or null. */
-    private static @Nullable String charsetOf(@Nullable String contentType) {
-        if (contentType == null) return null;
-        for (int at = contentType.indexOf(';'); at >= 0; at = contentType.indexOf(';', at + 1)) {
-            int from = at + 1;
-            while (from < contentType.length() && contentType.charAt(from) == ' ') from++;
-            if (!contentType.regionMatches(true, from, CHARSET, 0, CHARSET.length())) continue;
-            int end = contentType.indexOf(';', from);
-            var value = contentType.substring(from + CHARSET.length(), end < 0 ? contentType.length() : end);
-            return value.replace("\"", "").strip();
-        }
-        return null;
-    }
-
-    private static Charset charset(String declared) {
+    private static Charset charsetOf(IncomingMessage incoming) {
         try {
-            return Charset.forName(declared);
+            return JsonBytes.charsetOf(incoming.properties().contentType());
         } catch (IllegalArgumentException e) {
-            throw malformed("the content type declares the charset " + Quoted.text(declared) + ", which is unknown");
+            throw malformed("the content type declares the charset " + Quoted.text(String.valueOf(e.getMessage()))
+                    + ", which is unknown");
         }
     }
 
     private static byte[] converted(byte[] body, Charset charset) {
         try {
-            var text = charset.newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .onUnmappableCharacter(CodingErrorAction.REPORT)
-                    .decode(ByteBuffer.wrap(body));
-            return text.toString().getBytes(UTF_8);
+            return charset.newDecoder().decode(ByteBuffer.wrap(body)).toString().getBytes(UTF_8);
         } catch (CharacterCodingException e) {
             throw malformed("the body is not in the charset " + charset.name() + " that the content type declares");
         }

@@ -73,6 +73,17 @@ class MemberNamesTest {
     }
 
     @Test
+    void the_default_reads_both_spellings_also_side_by_side() {
+        assertThat(USUAL.decodeData(SNAKE.encodeData(ORDER), OrderPlaced.class)).isEqualTo(ORDER);
+        assertThat(USUAL.decodeData("{\"productCode\":\"tea\",\"product_code\":\"tea\"}", Line.class)
+                        .productCode())
+                .isEqualTo("tea");
+        assertThat(USUAL.decodeData("{\"productCode\":\"tea\",\"shipsAt\":null,\"product_code\":\"tea\"}", Line.class)
+                        .productCode())
+                .isEqualTo("tea");
+    }
+
+    @Test
     void camel_case_writes_what_the_default_writes() {
         assertThat(format(MemberNames.CAMEL_CASE).encodeData(ORDER)).isEqualTo(USUAL.encodeData(ORDER));
     }

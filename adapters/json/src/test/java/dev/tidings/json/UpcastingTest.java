@@ -7,6 +7,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.EventType;
 import dev.tidings.MessageProperties;
 import dev.tidings.Upcaster;
+import dev.tidings.Upcaster.Unversioned;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.MessageFormat;
@@ -40,6 +41,15 @@ class UpcastingTest {
                 format.decode(incoming, MessageTypes.of(PriceChanged.class)).data();
     }
 
+    private static Object read(String body, Upcaster upcaster) {
+        var incoming =
+                new IncomingMessage("prices", "", "", MessageProperties.none(), body.getBytes(StandardCharsets.UTF_8));
+        return CloudEventsJson.format()
+                .upcasting(List.of(upcaster))
+                .decode(incoming, MessageTypes.of(PriceChanged.class))
+                .data();
+    }
+
     private static String message(String dataschema, String data) {
         return """
             {"specversion":"1.0","id":"1","source":"/prices","type":"price.changed",%s"data":%s}""".formatted(dataschema, data);
@@ -63,7 +73,23 @@ class UpcastingTest {
         var data = "{\"product\":\"tea\",\"price\":1,\"currency\":\"CHF\",\"market\":\"Bern\"}";
 
         assertThat(read(message(ofVersion("1.2.0"), data)).market()).isEqualTo("Bern");
-        assertThat(read(message("", data)).market()).isEqualTo("Bern");
+    }
+
+    @Test
+    void a_message_without_a_version_is_refused_if_its_age_matters_and_nobody_has_told_it() {
+        var inCents = Upcaster.to("price.changed", "1.1.0", data -> data.put("price", 100));
+        var unversioned = message("", "{\"product\":\"tea\",\"price\":1,\"currency\":\"CHF\",\"market\":\"Bern\"}");
+
+        assertThatThrownBy(() -> read(unversioned, inCents)).hasMessageContaining("has no version");
+        assertThat(read(unversioned, inCents.unversioned(Unversioned.OLDER)))
+                .asString()
+                .contains("price=100,");
+        assertThat(read(unversioned, inCents.unversioned(Unversioned.CURRENT)))
+                .asString()
+                .contains("price=1,");
+        assertThat(read(unversioned, Upcaster.to("price.changed", "1.1.0", data -> data.remove("shop"))))
+                .asString()
+                .contains("price=1,");
     }
 
     @Test

@@ -5,12 +5,15 @@ import dev.tidings.Message;
 import dev.tidings.MessageInterceptor;
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.publish.ReplyAddress;
+import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.text.ShownFailure;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.store.Failure;
 import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
@@ -18,6 +21,8 @@ import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -169,12 +174,25 @@ public final class TidingsTracing implements MessageTracing {
         try (var scope = span.makeCurrent()) {
             return work.call();
         } catch (Throwable e) {
-            span.recordException(e);
+            record(span, e);
             span.setAttribute(ERROR_TYPE, e.getClass().getName());
             throw e;
         } finally {
             span.end();
         }
+    }
+
+    private static void record(Span span, Throwable failure) {
+        if (!span.isRecording()) return;
+        var stack = new StringWriter();
+        ShownFailure.of(failure).printStackTrace(new PrintWriter(stack));
+        span.addEvent(
+                "exception",
+                Attributes.builder()
+                        .put("exception.type", failure.getClass().getName())
+                        .put("exception.message", LogText.of(failure))
+                        .put("exception.stacktrace", stack.toString())
+                        .build());
     }
 
     private Span process(HandledMessages handled) {

@@ -1,5 +1,7 @@
 package dev.tidings.rabbitmq;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -73,6 +75,30 @@ record RabbitQueueAdmin(
         return answer.getConsumerCount() == 1
                 && answer.getMessageCount() == 0
                 && gotNothing.completeOnTimeout(false, 5, TimeUnit.SECONDS).join();
+    }
+
+    @Override
+    public String claim(String queue, String owner) {
+        var record = new OwnerRecord(queue);
+        if (mode != TopologyMode.DECLARE || otherOwner(record, owner) == null) return owner;
+        return requireNonNullElse(otherOwner(record, null), owner);
+    }
+
+    private @Nullable String otherOwner(OwnerRecord record, @Nullable String owner) {
+        try {
+            ask("declare", new TopologyPart.Exchange(record.exchange()), channel -> record.declare(channel, owner));
+            return null;
+        } catch (BrokerRefusalException e) {
+            var other = OwnerRecord.ownerIn(e);
+            if (other == null) throw e;
+            return other;
+        }
+    }
+
+    @Override
+    public void disown(String queue, String owner) {
+        var exchange = new OwnerRecord(queue).exchange();
+        ask("delete", new TopologyPart.Exchange(exchange), channel -> channel.exchangeDelete(exchange));
     }
 
     @Override

@@ -15,6 +15,12 @@ class EmbeddedBrokerContractTest implements BrokerContract, TemporaryQueueContra
     private final CutConnections proxy =
             new CutConnections(SharedBroker.started().port());
 
+    /** The embedded broker compares no arguments. */
+    @Override
+    public boolean recordsOwners() {
+        return false;
+    }
+
     @Override
     public BrokerFixture fixture() {
         return new BrokerBehindProxy(proxy, SharedBroker::stop, SharedBroker::started);

@@ -130,7 +130,9 @@ class LogLinesTest {
         tidings.publisher().publish(new UserCreated("u1", "ada@example.org"));
 
         assertThat(take(after.all).getFormattedMessage())
-                .contains("broadcast message dropped", "IllegalStateException", "at " + LogLinesTest.class.getName())
+                .contains("IllegalStateException", "at " + LogLinesTest.class.getName());
+        assertThat(take(after.all).getFormattedMessage())
+                .contains("broadcast message dropped", "no cache")
                 .doesNotContain("\nERROR");
     }
 

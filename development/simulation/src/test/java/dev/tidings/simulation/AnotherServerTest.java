@@ -1,6 +1,5 @@
 package dev.tidings.simulation;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.PublishOptions;
@@ -19,6 +18,7 @@ import dev.tidings.testkit.memory.InMemoryBroker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Failovers at moments that random schedules rarely hit. */
@@ -96,7 +96,9 @@ class AnotherServerTest {
 
             @Override
             public void run(Tidings tidings) {
-                var options = PublishOptions.none().routingKey("simulation.happened.0").id("chosen");
+                var options = PublishOptions.none()
+                        .routingKey("simulation.happened.0")
+                        .id("chosen");
                 tidings.inTransaction(tx -> {
                     tx.publish(new Happened("ada", 1), options.subject("ada"));
                     tx.publish(new Happened("ada", 1), options.subject("ada"));

@@ -174,15 +174,22 @@ class TicksTest {
     }
 
     @Test
-    void after_a_long_downtime_the_ticks_of_ten_minutes_are_published() {
-        downtime("0 */4 * * * *", ofHours(2));
+    void each_tick_of_a_downtime_is_published() {
+        downtime("0 0 3 * * *", Duration.ofDays(3));
 
-        assertThat(ticks()).containsExactly("01:52", "01:56", "02:00");
+        assertThat(ticks()).containsExactly("03:00", "03:00", "03:00");
+    }
+
+    @Test
+    void only_the_ticks_of_the_last_seven_days_are_published() {
+        downtime("0 0 3 * * *", Duration.ofDays(4_000));
+
+        assertThat(ticks()).hasSize(7);
     }
 
     @Test
     void the_newest_tick_is_published_however_late_it_is() {
-        downtime("* 0 3,9 * * *", Duration.ofDays(4_000).plusHours(8));
+        downtime("* 0 3 1 2 *", Duration.ofDays(4_000).plusHours(8));
 
         assertThat(ticks()).containsExactly("03:00:59");
     }
@@ -270,16 +277,16 @@ class TicksTest {
     }
 
     @Test
-    void a_failing_function_is_tried_ten_times_and_stays_visible_until_a_tick_succeeds() {
-        var one = start("0 1,20 * * * *", tick -> tick.getMinute() == 1 ? failing(tick) : ReportDue.at(tick));
+    void a_failing_function_stays_visible_and_loses_no_tick() {
+        var one = start(
+                "0 1,20 * * * *", tick -> tick.getMinute() == 1 && calls < 30 ? failing(tick) : ReportDue.at(tick));
 
-        passes(ofMinutes(19));
-        assertThat(calls).isEqualTo(10);
+        passes(ofMinutes(21));
         assertThat(one.tidings().failingTicks())
                 .isEqualTo(Map.of("report", "tick 2026-01-01T00:01:00Z: no calendar for 00:01"));
 
-        passes(ofMinutes(2));
-        assertThat(ticks()).containsExactly("00:20");
+        passes(ofMinutes(20));
+        assertThat(ticks()).containsExactly("00:01", "00:20");
         assertThat(one.tidings().failingTicks()).isEmpty();
     }
 

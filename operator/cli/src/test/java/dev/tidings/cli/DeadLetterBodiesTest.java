@@ -49,8 +49,8 @@ class DeadLetterBodiesTest {
         var rows = one(parts, "{}");
 
         assertRefused(rows, "{\"a\":1,\n\"a\":2}".getBytes(UTF_8), "is not JSON, line 2");
-        assertRefused(rows, ("\n" + BODY).getBytes(ISO_8859_1), "is not UTF-8 in line 2. Save it as UTF-8");
-        assertRefused(rows, "{\n<<<<<<< HEAD\n}".getBytes(UTF_8), "merge marker in line 2");
+        assertRefused(rows, ("\n" + BODY).getBytes(ISO_8859_1), "Save it as UTF-8");
+        assertRefused(rows, "{\n<<<<<<< HEAD\n}".getBytes(UTF_8), "is not JSON, line 2");
         assertRefused(rows, "[".repeat(2000).getBytes(UTF_8), "is not JSON");
         assertRefused(rows, "\uFEFF\r\n".getBytes(UTF_8), "is empty");
     }

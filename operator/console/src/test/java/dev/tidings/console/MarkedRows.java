@@ -78,6 +78,7 @@ final class MarkedRows {
             // The migrations fill this one, and the next two are partitions of the inbox.
             Map.entry("inbox_horizon", List.of()),
             Map.entry("service_revision", List.of()),
+            Map.entry("service_owner", List.of()),
             Map.entry("inbox_rest", List.of()),
             Map.entry("inbox_untimed", List.of()));
 

@@ -22,6 +22,8 @@ import dev.tidings.spring.internal.bridge.BrokerSinks;
 import dev.tidings.spring.internal.console.ConsoleConfiguration;
 import dev.tidings.spring.internal.kafka.KafkaBrokerConfiguration;
 import dev.tidings.spring.internal.kafka.KafkaCodecs;
+import dev.tidings.spring.internal.kafka.NumberKeys;
+import dev.tidings.spring.internal.messaging.BareBodies;
 import dev.tidings.spring.internal.messaging.ConsumingLifecycle;
 import dev.tidings.spring.internal.messaging.Declarations;
 import dev.tidings.spring.internal.messaging.DeclaredSubscriptions;
@@ -162,8 +164,11 @@ public final class TidingsAutoConfiguration {
                 .failFast(properties.failFast())
                 .drainTimeout(properties.drainTimeout())
                 .masterKeys(properties.personalData().masterKeys().toArray(String[]::new))
+                .expectErased(properties.personalData().expectErased().toArray(String[]::new))
                 .placeholders(context.getEnvironment()::resolveRequiredPlaceholders)
                 .types(declarations.types());
+        var owner = properties.owner();
+        if (owner != null && !owner.isBlank()) builder.owner(owner);
         declarations.events().all().forEach(builder::event);
         database.addTo(builder, properties.store());
         for (var each : declarations.subscriptions())
@@ -178,7 +183,10 @@ public final class TidingsAutoConfiguration {
         context.getBeansOfType(Projection.class).values().forEach(builder::project);
         context.getBeansOfType(Recurring.class).values().forEach(builder::recurring);
         context.getBeanProvider(dev.tidings.spi.Environment.class).ifAvailable(builder::environment);
-        return builder.build();
+        var tidings = builder.build();
+        NumberKeys.requireDeclared(properties, declarations.messageTypes(), context.getEnvironment());
+        BareBodies.requireSameNames(properties, declarations.messageTypes(), format, context);
+        return tidings;
     }
 
     @Bean
@@ -203,7 +211,8 @@ public final class TidingsAutoConfiguration {
             ApplicationContext context,
             SubscribeMethods methods,
             ObjectProvider<SubscriptionCustomizer> customizers) {
-        var declared = new DeclaredSubscriptions(events.types());
+        var declared = new DeclaredSubscriptions(
+                events.types(), properties.broker().concurrencyOfListeners(context.getEnvironment()));
         methods.all()
                 .forEach(
                         method -> declared.add(method, context.getEnvironment()::resolveRequiredPlaceholders, context));
@@ -243,7 +252,7 @@ public final class TidingsAutoConfiguration {
             ObjectProvider<RequestCorrelation> requests) {
         var tidings = new LateBean<Tidings>(instances::getObject);
         var direct = new LateBean<Publisher>(
-                () -> stores.getIfAvailable() == null ? tidings.get().publisher() : null);
+                () -> stores.getIfAvailable() == null ? tidings.get().immediatePublisher() : null);
         var database = new LateBean<DataSource>(() -> databases.getIfAvailable() == null
                 ? null
                 : databases.getObject().dataSource());
@@ -275,8 +284,11 @@ public final class TidingsAutoConfiguration {
     }
 
     @Bean
-    ConsumingLifecycle tidingsConsumingLifecycle(Tidings tidings, SubscribeMethods methods) {
-        return new ConsumingLifecycle(tidings, methods);
+    ConsumingLifecycle tidingsConsumingLifecycle(
+            Tidings tidings, SubscribeMethods methods, TidingsProperties properties, ApplicationContext context) {
+        // Only a SpringApplication has this bean, calls runners, and says when they have ended.
+        boolean hasRunners = context.containsLocalBean("springApplicationArguments");
+        return new ConsumingLifecycle(tidings, methods, hasRunners && !properties.handleBeforeRunners());
     }
 
     @Bean
@@ -306,6 +318,7 @@ public final class TidingsAutoConfiguration {
             if (archive != null) builder.archive(archive);
             builder.archiveWithoutBodies(properties.archiveWithoutBodies().toArray(String[]::new));
             if (!properties.heal()) builder.withoutHealing();
+            if (properties.besideOtherTransport()) builder.besideOtherTransport();
             if (store == null) return;
             builder.recordHistory(properties.history());
             var retention = properties.retention();

@@ -6,22 +6,15 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.Tidings;
 import dev.tidings.Trouble;
 import dev.tidings.spring.Fleet.ShipSighted;
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.test.context.ConfigDataApplicationContextInitializer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
-/** Only an edited literal proves that a queue was renamed. */
+/** A new queue with the messages of a recorded one must say whether it replaces that. */
 @Tag("faults")
 class RenamedQueueTest {
     @RegisterExtension
@@ -48,20 +41,17 @@ class RenamedQueueTest {
     }
 
     @Test
-    void each_host_names_its_own_queue_in_its_application_properties(@TempDir Path folder) throws Exception {
-        try (var north = classPathOf(folder, "north");
-                var south = classPathOf(folder, "south")) {
-            var secondHost = host(south);
+    void a_changed_placeholder_is_refused_unless_each_host_has_its_own_queue() {
+        var south = application(OfHost.class).withPropertyValues("queue=ships.south");
 
-            host(north)
-                    .run(first -> secondHost.run(second -> {
-                        assertThat(second).hasNotFailed();
+        application(OfHost.class).withPropertyValues("queue=ships.north").run(first -> {
+            south.run(second -> assertThat(second).getFailure().hasStackTraceContaining(".formerly(\"ships.north\")"));
+            south.withPropertyValues("tidings.subscriptions.ships.south.formerly=")
+                    .run(second -> {
                         harbour.publish(ShipSighted.called("Argo"));
-
-                        await().until(() -> troublesOf(second).contains("queue-renamed"));
                         await().until(() -> database.count("select count(*) from " + schema + ".inbox") == 2);
-                    }));
-        }
+                    });
+        });
     }
 
     @Test
@@ -83,7 +73,7 @@ class RenamedQueueTest {
             asIfRecordedBy(Tugs.class.getName());
 
             application(Tugs.class)
-                    .withPropertyValues("spring.application.name=towage")
+                    .withPropertyValues("spring.application.name=towage", "tidings.owner=urn:tidings:app:harbour")
                     .run(other -> assertThat(other).hasNotFailed());
         });
     }
@@ -97,10 +87,6 @@ class RenamedQueueTest {
             application(Tugs.class)
                     .run(other -> assertThat(await().until(() -> troublesOf(other), all -> !all.isEmpty()))
                             .containsExactly("binding-left"));
-
-            asIfRecordedBy("gone.Pilots");
-            application(Tugs.class)
-                    .run(other -> await().until(() -> troublesOf(other).contains("queue-renamed")));
         });
     }
 
@@ -119,35 +105,5 @@ class RenamedQueueTest {
         return database.under(harbour.application(), 6)
                 .withPropertyValues("tidings.store.schema=" + schema)
                 .withBean(handler);
-    }
-
-    private ApplicationContextRunner host(ClassLoader classPath) throws ClassNotFoundException {
-        return application(classPath.loadClass(OfHost.class.getName()))
-                .withClassLoader(classPath)
-                .withInitializer(new ConfigDataApplicationContextInitializer());
-    }
-
-    /** Returns a class path with its own copy of the handler, and its own {@code application.properties}. */
-    private static URLClassLoader classPathOf(Path folder, String host) throws IOException {
-        var own = Files.createDirectory(folder.resolve(host));
-        Files.writeString(own.resolve("application.properties"), "queue=ships." + host);
-        URL[] entries = {
-            own.toUri().toURL(),
-            OfHost.class.getProtectionDomain().getCodeSource().getLocation()
-        };
-        return new URLClassLoader(entries, OfHost.class.getClassLoader()) {
-            @Override
-            public URL getResource(String name) {
-                var found = findResource(name);
-                return found != null ? found : super.getResource(name);
-            }
-
-            @Override
-            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-                if (!name.startsWith(RenamedQueueTest.class.getName())) return super.loadClass(name, resolve);
-                var loaded = findLoadedClass(name);
-                return loaded != null ? loaded : findClass(name);
-            }
-        };
     }
 }

@@ -166,8 +166,12 @@ class AcceptTest {
         tidings.accept(harbour.queue, loaded(0, 1).header("ce_dataschema", "urn:tidings:schema:ship.loaded:0.9.0"));
         tidings.accept(harbour.queue, loaded(1, 1).header("ce_dataschema", "urn:tidings:schema:ship.left:0.9.0"));
 
-        await().until(() -> harbour.effects().equals(List.of(7, 1)));
-        assertThat(log.has("no upcaster runs for it, type=ship.loaded")).isTrue();
+        await().until(() -> harbour.effects().equals(List.of(7)));
+        await().untilAsserted(() -> assertThat(Harbour.deadLetters(tidings))
+                .map(letter -> letter.failure().detail())
+                .singleElement()
+                .asString()
+                .contains("has no version"));
     }
 
     @Test

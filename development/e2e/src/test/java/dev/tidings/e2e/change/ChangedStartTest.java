@@ -70,13 +70,12 @@ class ChangedStartTest {
     }
 
     @Test
-    void a_name_in_the_code_may_differ_by_host_whatever_preview_5_has_recorded() {
+    void a_new_name_in_the_code_is_refused_unless_it_takes_nothing_over() {
         bank.start(old);
-        bank.execute("update {schema}.service_binding set origins = '{dev/tidings/e2e/change/ChangedStartTest.class}'");
+        var renamed = bank.booking(Subscription.of(bank.queue("edited")), Paid.class);
 
-        var other = bank.start(bank.booking(Subscription.of("edited.queue"), Paid.class));
-
-        assertThat(Bank.awaitTrouble(other, "queue-renamed")).contains("[edited.queue].formerly: " + bank.queue("a"));
+        assertThatThrownBy(() -> bank.start(renamed)).hasMessageContaining("edited].formerly: " + bank.queue("a"));
+        assertThat(bank.start(renamed.formerly()).troubles()).isEmpty();
     }
 
     @Test
@@ -91,10 +90,12 @@ class ChangedStartTest {
     }
 
     @Test
-    void a_service_reads_from_two_transports_with_one_store_and_is_reported_once_it_publishes() {
+    void a_service_reads_from_two_transports_with_one_store_only_if_it_says_so() {
         var memory = InMemoryBroker.create();
-        var first = bank.start(old);
-        var second = bank.start(bank.builder().broker(memory.connect()), old);
+        bank.start(old);
+        assertThatThrownBy(() -> bank.start(bank.builder().broker(memory.connect()), old))
+                .hasMessageContaining("besideOtherTransport");
+        bank.start(bank.builder().broker(memory.connect()).besideOtherTransport(), old);
 
         bank.publish(1);
         try (var till =
@@ -104,13 +105,6 @@ class ChangedStartTest {
         }
 
         await().untilAsserted(() -> assertThat(bank.bookings()).containsExactlyInAnyOrder(0, 100));
-        assertThat(second.troubles()).noneMatch(each -> each.code().equals("risky-setup"));
-
-        second.inTransaction(tx -> tx.publish(new Paid("account-1", 101)));
-        assertThat(Bank.awaitTrouble(second, "risky-setup")).contains("postgresql");
-        first.close();
-        await().until(() ->
-                second.troubles().stream().noneMatch(each -> each.code().equals("risky-setup")));
     }
 
     @Test

@@ -194,15 +194,13 @@ abstract class MoveCases {
 
     @Test
     @Tag("release-large")
-    void a_likely_rename_is_reported_and_its_remedy_repeats_nothing() {
+    void a_likely_rename_is_refused_and_its_remedy_repeats_nothing() {
         leaveBacklog(old);
-        var undeclared = bank.start(bank.on("b", Paid.class, Refunded.class).ordered());
-        assertThat(Bank.awaitTrouble(undeclared, "queue-renamed")).contains(".formerly(\"" + bank.queue("a") + "\")");
-        bank.publish(20);
-        await().until(() -> bank.bookings().size() >= 40);
 
+        assertThatThrownBy(() ->
+                        bank.start(bank.on("b", Paid.class, Refunded.class).ordered()))
+                .hasMessageContaining(".formerly(\"" + bank.queue("a") + "\")");
         var corrected = bank.start(renamed);
-        undeclared.close();
         publishUntilMoved();
 
         bank.awaitEachOnce();

@@ -57,16 +57,13 @@ class WiderChangeTest {
     }
 
     @Test
-    void a_queue_that_is_renamed_with_its_service_is_reported() {
+    void a_queue_that_is_renamed_with_its_service_is_refused() {
         bank.start(bank.on("a", Paid.class, Refunded.class)).close();
         bank.publish(10);
         var renamed = bank.on("b", Paid.class, Refunded.class);
 
         try (var next = withOtherSource(renamed)) {
-            next.start();
-            assertThat(Bank.awaitTrouble(next, "queue-renamed")).contains(bank.queue("a"));
-            bank.publish(10);
-            await().until(() -> bank.bookings().size() == 10);
+            assertThatThrownBy(next::start).hasMessageContaining(bank.queue("a"));
         }
 
         try (var corrected = withOtherSource(renamed.formerly(bank.queue("a")))) {
@@ -85,13 +82,14 @@ class WiderChangeTest {
             bank.publish(1);
 
             await().until(() -> bank.bookings().size() == 2);
-            assertThat(other.troubles()).noneMatch(each -> each.code().equals("queue-renamed"));
+            assertThat(other.troubles()).isEmpty();
         }
     }
 
     private Tidings withOtherSource(Subscription subscription) {
         return bank.builder()
                 .source("urn:test:other")
+                .owner("urn:test:bank")
                 .store(PostgresStore.of(bank.pool, bank.name))
                 .subscribe(subscription)
                 .build();

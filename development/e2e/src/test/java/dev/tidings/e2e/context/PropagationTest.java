@@ -91,7 +91,7 @@ class PropagationTest {
                         .concurrency(1)
                         .on(Listed.class, (message, tx) -> second.add(message))
                         .on(Booked.class, (message, tx) -> {
-                            requireNonNull(own.get()).publisher().publish(new Listed("direct"));
+                            requireNonNull(own.get()).immediatePublisher().publish(new Listed("direct"));
                             tx.publish(
                                     new Listed("other"), PublishOptions.none().extension("tenant", "globex"));
                         }))));

@@ -1,7 +1,7 @@
 package dev.tidings.e2e.moving;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.acme.Gift;
 import com.acme.Order;
@@ -10,7 +10,6 @@ import dev.tidings.Tidings;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
-import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,19 +54,15 @@ class KeyTypesTest {
 
     @Test
     @Tag("release-large")
-    void a_service_that_contradicts_another_keeps_its_keys_and_is_reported_until_one_is_corrected() {
+    void a_service_that_contradicts_another_is_refused_until_one_is_corrected() {
         topic.start("sales", application -> application.event(orders("int")));
-        var marketing = topic.start("marketing", application -> application.event(orders("long")));
 
-        marketing.inTransaction(tx -> tx.publish(new Order(7, BigDecimal.ONE)));
-
-        assertThat(topic.records(1, new LongDeserializer(), new StringDeserializer())
-                        .getFirst()
-                        .key())
-                .isEqualTo(7);
-        assertThat(marketing.troubles().toString()).contains("risky-setup", "sales has declared kafka-key-type=int");
+        assertThatThrownBy(() -> topic.start("marketing", application -> application.event(orders("long"))))
+                .hasMessageContaining("sales has declared kafka-key-type=int");
         topic.start("sales", application -> application.event(orders("long")));
-        await().untilAsserted(() -> assertThat(marketing.troubles().toString()).doesNotContain("risky-setup"));
+        assertThat(topic.start("marketing", application -> application.event(orders("long")))
+                        .troubles())
+                .isEmpty();
     }
 
     @Test
@@ -98,17 +93,9 @@ class KeyTypesTest {
     }
 
     @Test
-    void two_classes_keep_their_own_key_types_on_one_topic_and_are_reported() {
-        var sales = topic.start(
-                application -> application.event(orders("long")).event(gifts.header("kafka-key-type", "int")));
-
-        sales.inTransaction(tx -> tx.publish(new Order(7, BigDecimal.ONE)));
-        sales.inTransaction(tx -> tx.publish(new Gift(8, "ada@example.org")));
-
-        assertThat(topic.records(2, new StringDeserializer(), new StringDeserializer()))
-                .map(each -> each.serializedKeySize())
-                .containsExactlyInAnyOrder(Long.BYTES, Integer.BYTES);
-        assertThat(sales.troubles().toString())
-                .contains("risky-setup", topic.name(), "com.acme.Order", "com.acme.Gift");
+    void two_classes_with_different_key_types_on_one_topic_are_refused() {
+        assertThatThrownBy(() -> topic.start(
+                        application -> application.event(orders("long")).event(gifts.header("kafka-key-type", "int"))))
+                .hasMessageContainingAll(topic.name(), "com.acme.Order", "com.acme.Gift");
     }
 }

@@ -321,9 +321,7 @@ final class CanaryService implements AutoCloseable {
         var letters = instances.getLast().deadLetters();
         for (var letter : letters.list(UnhandledFilter.ALL, 0, 1_000)) {
             var content = letters.find(letter.id()).orElseThrow();
-            var trip = letter.failure()
-                    .detail()
-                    .substring(0, letter.failure().detail().indexOf(':'));
+            var trip = requireNonNull(content.stack()).split(": ", -1)[1];
             var canary = canaryOf(trip.substring(0, trip.indexOf(' ')));
             if ((letter.failure().detail() + content.stack()).contains(canary.name))
                 faults.add(trip + ": the text of a failure has the name");

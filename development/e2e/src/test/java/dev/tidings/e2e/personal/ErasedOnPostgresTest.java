@@ -93,7 +93,7 @@ class ErasedOnPostgresTest extends ErasedStaysErasedCases {
                                 .flatMap(each -> each.parked().stream())
                                 .toList(),
                         all -> !all.isEmpty());
-        assertThat(parked.getFirst().why()).contains("(name)=((personal))").doesNotContain("Lovelace");
+        assertThat(parked.getFirst().why()).contains("unique constraint").doesNotContain("Lovelace");
         tidings.close();
         assertThat(log.list.toString()).contains("failed at attempt 1").doesNotContain("Lovelace");
     }

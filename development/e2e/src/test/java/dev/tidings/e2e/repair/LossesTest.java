@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.CommandType;
 import dev.tidings.Subscription;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.kafka.SharedKafka;
@@ -35,6 +36,9 @@ class LossesTest {
 
     private static final String MAILS = "healed-mails";
 
+    @CommandType("card.charge")
+    record Charge(int number) {}
+
     @TestFactory
     @Tag("faults")
     @Tag("rabbitmq")
@@ -61,6 +65,7 @@ class LossesTest {
                         "a lost event without a body is a dead letter, and one without a link keeps its order",
                         LossesTest::incomplete)
                 .add("a new queue gets no part of an old type, until a person seeks", LossesTest::oldType)
+                .add("a command that only a pattern has taken reaches its handler", LossesTest::watchedCommand)
                 .run();
     }
 
@@ -272,6 +277,25 @@ class LossesTest {
                 .extracting(letter -> letter.failure().reason())
                 .containsExactlyInAnyOrder("body-gone", "body-gone", "overtaken");
         assertThat(company.audit().missing()).isEqualTo(2);
+    }
+
+    private static void watchedCommand(Company company) {
+        var watcher = company.open(
+                "audit",
+                Subscription.of("audit").onPattern("card.commands", "#", (message, tx) -> Company.note(tx, 0)));
+        var shop = company.open("shop", builder -> builder.types(Charge.class));
+        shop.tidings().inTransaction(tx -> tx.publish(new Charge(0)));
+        watcher.awaitEachOnce(1);
+        await().until(() -> shop.count("archive_reader where queue = 'audit'") > 0);
+
+        var cards = company.open(
+                "cards",
+                Subscription.of("cards")
+                        .on(
+                                Charge.class,
+                                (message, tx) -> Company.note(tx, message.data().number())));
+
+        cards.awaitEachOnce(1);
     }
 
     private static void oldType(Company company) throws Exception {

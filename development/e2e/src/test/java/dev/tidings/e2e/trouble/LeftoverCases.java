@@ -2,17 +2,12 @@ package dev.tidings.e2e.trouble;
 
 import dev.tidings.EventType;
 import dev.tidings.Subscription;
-import dev.tidings.Tidings;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.internal.trouble.TroubleKind;
-import dev.tidings.json.CloudEventsJson;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.queue.Leftovers;
 import dev.tidings.operations.queue.QueueAccess;
-import dev.tidings.postgres.PostgresStore;
-import dev.tidings.testkit.ForwardingBroker;
-import dev.tidings.testkit.memory.InMemoryBroker;
 import java.util.Map;
 
 /** Troubles after a rollback. Each case ends with its first queue, because an alert would miss that queue for a day. */
@@ -29,14 +24,12 @@ final class LeftoverCases {
         return Map.of(
                 TroubleKind.QUEUE_MOVING,
                 LeftoverCases::pausedFormerQueue,
-                TroubleKind.QUEUE_RENAMED,
-                LeftoverCases::undeclaredRename,
                 TroubleKind.QUEUE_LEFT,
                 LeftoverCases::removedSubscription,
                 TroubleKind.BINDING_LEFT,
                 LeftoverCases::removedHandler,
                 TroubleKind.RISKY_SETUP,
-                LeftoverCases::secondTransport,
+                LeftoverCases::earlyCommit,
                 TroubleKind.HEALING_REFUSED,
                 LeftoverCases::narrowRights);
     }
@@ -53,24 +46,16 @@ final class LeftoverCases {
         };
     }
 
-    private static Remedy secondTransport(Ward ward) throws Exception {
+    private static Remedy earlyCommit(Ward ward) throws Exception {
         ward.start();
-        ward.publish(new UserCreated("ada"));
-        var pool = ward.closeLater(ward.servers().pool(ward.servers().database().port(), 4));
-        var elsewhere = new ForwardingBroker(InMemoryBroker.create().connect()) {
-            @Override
-            public String system() {
-                return "kafka";
+        ward.restart(builder -> builder.subscribe(Subscription.of(Mail.QUEUE).on(UserCreated.class, (message, tx) -> {
+            tx.publish(new UserLeft("ada"));
+            try (var statement = tx.connection().createStatement()) {
+                statement.execute("commit");
             }
-        };
-        var other = ward.closeLater(Tidings.builder()
-                .source("urn:test:" + ward.name())
-                .broker(elsewhere)
-                .store(PostgresStore.of(pool, ward.name()))
-                .format(CloudEventsJson.format())
-                .build());
-        other.start();
-        return other::close;
+        })));
+        ward.publish(new UserCreated("ada"));
+        return () -> ward.restart(builder -> builder.subscribe(ward.mail.subscription()));
     }
 
     private static Remedy pausedFormerQueue(Ward ward) throws Exception {
@@ -81,15 +66,6 @@ final class LeftoverCases {
         pauses.pause(OTHER, "delays the move back");
         rollBack(ward);
         return () -> pauses.resume(OTHER);
-    }
-
-    private static Remedy undeclaredRename(Ward ward) throws Exception {
-        ward.start();
-        ward.restart(builder -> builder.subscribe(other()));
-        rollBack(ward);
-        ward.publish(new UserCreated("ada"));
-        return () -> ward.restart(
-                builder -> builder.subscribe(ward.mail.subscription().formerly(OTHER)));
     }
 
     private static Remedy removedSubscription(Ward ward) throws Exception {

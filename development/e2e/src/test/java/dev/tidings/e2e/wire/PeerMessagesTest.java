@@ -4,6 +4,7 @@ import static dev.tidings.Place.field;
 import static dev.tidings.Place.header;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Backoff;
@@ -17,7 +18,6 @@ import dev.tidings.ShortForm;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
-import dev.tidings.Trouble;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.Applications;
 import dev.tidings.e2e.Warnings;
@@ -140,20 +140,16 @@ class PeerMessagesTest {
     }
 
     @Test
-    void an_id_that_is_the_subject_is_reported_until_another_id_shows_that_it_was_chance() {
+    void a_later_message_whose_id_is_its_subject_is_parked() {
         var tidings = start(scores());
 
         send(SHORT_FORM.formatted("ada", "ada", 1));
         awaitPoints(1);
-        assertThat(risksOf(tidings)).singleElement().asString().contains("The id of user.scored is its subject");
+        send(SHORT_FORM.formatted("ada", "ada", 2));
 
-        send(SHORT_FORM.formatted("e2", "ada", 2));
-        awaitPoints(2);
-        assertThat(risksOf(tidings)).isEmpty();
-
-        send(SHORT_FORM.formatted("grace", "grace", 3));
-        awaitPoints(3);
-        assertThat(risksOf(tidings)).hasSize(1);
+        await().untilAsserted(() -> assertThat(tidings.deadLetters().list(UnhandledFilter.ALL, 0, 10))
+                .map(letter -> letter.failure().reason())
+                .containsExactly("id-reused"));
     }
 
     @Test
@@ -209,20 +205,13 @@ class PeerMessagesTest {
     }
 
     @Test
-    void one_place_for_id_and_subject_is_reported_at_the_start_unless_it_is_meant() {
+    void one_place_for_id_and_subject_is_refused_unless_it_is_meant() {
         var same = scores().typeFrom(Place.constant("user.scored"))
                 .idFrom(field("user"))
                 .subjectFrom(field("user"));
 
-        assertThat(risksOf(start(same))).singleElement().asString().contains("id-is-subject");
-        assertThat(risksOf(start(same.idIsSubject()))).isEmpty();
-    }
-
-    private static List<String> risksOf(Tidings tidings) {
-        return tidings.troubles().stream()
-                .filter(each -> each.code().equals("risky-setup"))
-                .map(Trouble::reason)
-                .toList();
+        assertThatThrownBy(() -> start(same)).hasMessageContaining("id-is-subject");
+        assertThat(start(same.idIsSubject()).troubles()).isEmpty();
     }
 
     private IncomingMessage overheard(Runnable publish) {

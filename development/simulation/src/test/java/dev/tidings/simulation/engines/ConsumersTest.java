@@ -52,7 +52,7 @@ class ConsumersTest {
         tidings.start();
         tidings.close();
 
-        var topology = declared.getFirst();
+        var topology = declared.getLast();
         assertThat(topology.orderedQueues()).containsExactly("ordered.queue");
         assertThat(topology.queues()).contains("plain.queue", "plain.queue.dlq", "ordered.queue", "ordered.queue.dlq");
         assertThat(topology.bindings()).hasSize(2);

@@ -8,12 +8,14 @@ import static dev.tidings.internal.assembly.Stage.STOP_TICKS;
 import static java.util.Objects.requireNonNullElseGet;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.Publisher;
 import dev.tidings.Subscription;
 import dev.tidings.Trouble;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.KeepAlive;
 import dev.tidings.internal.bridge.Acceptor;
+import dev.tidings.internal.change.OwnedQueues;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.monitoring.AgeBudgets;
@@ -23,6 +25,7 @@ import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.monitoring.ObservedBroker;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.personal.UnreadValues;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.Requests;
 import dev.tidings.internal.recurring.RecurringEngine;
@@ -113,7 +116,12 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
         this.broker = ObservedBroker.of(ports.broker(), listeners, environment);
         blueprint.application().requireTypesFit(ports.format(), types);
         broker.admin().types().declare(types);
-        this.format = KeyedFormat.of(ports.format(), keys, blueprint.settings().masterKeys(), types);
+        this.format = KeyedFormat.of(
+                ports.format(),
+                keys,
+                blueprint.settings().masterKeys(),
+                types,
+                new UnreadValues(source, blueprint.settings().expectedErased()));
         var interception = blueprint.observers().interception().with(tracing, transactions);
         this.messaging = Messaging.of(source, broker, format, types, tracing, interception, environment);
         messaging.limitTo(blueprint.settings().limits());
@@ -173,7 +181,6 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
                 recurring::failures,
                 () -> {
                     var all = new ArrayList<>(ofStore.get());
-                    all.addAll(broker.admin().types().contradictions());
                     all.addAll(consumers.troubles());
                     for (var queue : watch.committingEarly())
                         all.add(TroubleKind.RISKY_SETUP.at(queue, 1, HandlerWatch.EARLY_COMMIT));
@@ -183,6 +190,10 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
 
     void addSampler(Housekeeper housekeeper, Sampler.Sources sources) {
         if (listeners.isActive()) housekeeper.add("sampler", new Sampler(listeners, sources, environment));
+    }
+
+    OwnedQueues ownedOf(List<Subscription> subscriptions) {
+        return OwnedQueues.of(blueprint.settings().ownership(), subscriptions);
     }
 
     Topology topologyOf(Consumers consumers) {
@@ -197,11 +208,11 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
         var drainTimeout = blueprint.settings().drainTimeout();
         return List.of(
                 Part.withoutStart().at(STOP_PUBLISHING, requests::close),
-                Part.startedBy(consumers::start).at(AWAIT_HANDLERS, () -> consumers.close(drainTimeout)),
+                Part.consuming(consumers::start).at(AWAIT_HANDLERS, () -> consumers.close(drainTimeout)),
                 (blueprint.application().hasWork() ? Part.startedBy(watch::start) : Part.withoutStart())
                         .at(STOP_REPORTS, watch::stop),
                 Part.startedBy(housekeeper::start).at(STOP_REPORTS, housekeeper::close),
-                Part.startedBy(recurring::start)
+                Part.consuming(recurring::start)
                         .at(STOP_TICKS, recurring::stop)
                         .waitingAt(AWAIT_LOOPS, recurring::awaitEnd));
     }
@@ -215,6 +226,11 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
             parts.add(Part.startedBy(keepAlive::start).at(AWAIT_LOOPS, keepAlive::stop));
         }
         return new Lifecycle(parts, blueprint.settings().drainTimeout(), environment);
+    }
+
+    public Publisher publisher() {
+        return messaging.publisherOutside(
+                transactions, hasStore() || blueprint.ports().transactions() != null);
     }
 
     public PendingBatch hold(Supplier<Connection> connection) {

@@ -4,6 +4,7 @@ import dev.tidings.Limits;
 import dev.tidings.Recurring;
 import dev.tidings.RelaySettings;
 import dev.tidings.eventstore.Projection;
+import dev.tidings.internal.change.Ownership;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.eventstore.EventEngine;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,6 +128,8 @@ public record Blueprint(Ports ports, Application application, Observers observer
             boolean heals,
             Limits limits,
             List<String> masterKeys,
+            Set<String> expectedErased,
+            Ownership ownership,
             Duration startTimeout,
             Duration drainTimeout,
             boolean failFast) {}

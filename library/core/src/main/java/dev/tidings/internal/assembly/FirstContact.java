@@ -3,6 +3,7 @@ package dev.tidings.internal.assembly;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.change.ChangeWatch;
+import dev.tidings.internal.change.OwnedQueues;
 import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.store.StoreParts;
 import dev.tidings.spi.Broker;
@@ -25,6 +26,7 @@ final class FirstContact {
     private final Blueprint.Settings settings;
     private final Environment environment;
     private boolean isDatabaseUp;
+    private boolean hasClaimed;
 
     FirstContact(Blueprint.Settings settings, Environment environment) {
         this.settings = settings;
@@ -45,14 +47,30 @@ final class FirstContact {
         return isDatabaseUp;
     }
 
-    void connect(Broker broker, Topology topology, ChangeWatch changes) {
-        changes.start(isDatabaseUp, topology, part -> connect(broker, part));
+    void connect(Broker broker, Topology topology, OwnedQueues queues, ChangeWatch changes) {
+        changes.start(isDatabaseUp, topology, part -> connect(broker, part, queues));
+    }
+
+    /** Returns whether the broker has answered. A foreign queue must not get this service's bindings. */
+    boolean connect(Broker broker, Topology topology, OwnedQueues queues) {
+        broker.start();
+        if (!hasClaimed && !topology.queues().isEmpty()) {
+            hasClaimed = true;
+            if (!declare(broker, Topology.empty())) {
+                var unused = broker.declare(topology); // a refusal becomes a condition
+                return false;
+            }
+            queues.claim(broker.admin().queues());
+        }
+        if (!declare(broker, topology)) return false;
+        broker.admin().types().requireAgreed();
+        broker.admin().queues().requireLossless();
+        return true;
     }
 
     /** Returns whether the broker has answered. */
     @SuppressWarnings("FutureReturnValueIgnored") // the first future has the result
-    boolean connect(Broker broker, Topology topology) {
-        broker.start();
+    private boolean declare(Broker broker, Topology topology) {
         var declared = broker.declare(topology).toCompletableFuture();
         var settled = new CountDownLatch(1);
         declared.whenComplete((done, failure) -> settled.countDown());

@@ -5,7 +5,6 @@ import dev.tidings.Trouble;
 import dev.tidings.internal.archive.ArchiveKeeper;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.bridge.Forwarders;
-import dev.tidings.internal.bridge.IdentityWatch;
 import dev.tidings.internal.change.AddedExchanges;
 import dev.tidings.internal.change.ChangeWatch;
 import dev.tidings.internal.change.Declaration;
@@ -44,7 +43,6 @@ final class Housekeeping {
     final ServiceDescription description;
     final Housekeeper housekeeper;
     final Lookout lookout;
-    final IdentityWatch identities;
     private final SharedQueueWatch sharing;
 
     private final ServiceRecorder recorder;
@@ -70,8 +68,6 @@ final class Housekeeping {
         this.parts = parts;
         this.description = instance.descriptionOf(subscriptions);
         this.housekeeper = new Housekeeper(instance.environment);
-        this.identities = new IdentityWatch(store.inbox());
-        identities.addTo(housekeeper);
         this.changes = newChanges(name);
         this.recorder = new ServiceRecorder(
                 store.serviceRecords(),
@@ -151,6 +147,7 @@ final class Housekeeping {
                         parts.memory().inbox(),
                         parking,
                         housekeeper,
+                        instance.blueprint.settings().ownership(),
                         instance.environment));
     }
 
@@ -172,11 +169,9 @@ final class Housekeeping {
 
     private List<Trouble> troubles() {
         var all = new ArrayList<>(healing.troubles());
-        all.addAll(identities.troubles());
         all.addAll(parts.forwarders().troubles());
         all.addAll(changes.troubles());
         all.addAll(sharing.troubles());
-        if (!instance.messaging.published().all().isEmpty()) all.addAll(changes.troublesOfPublisher());
         return all;
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -19,23 +20,33 @@ public final class Lifecycle {
     private final Duration drainTimeout;
     private final Environment environment;
     private final ReentrantLock lock = new ReentrantLock(); // not synchronized, because a caller may wait long
-    private boolean started; // guarded by lock
+    private final List<Part> unstarted; // guarded by lock
     private boolean stoppedConsuming; // guarded by lock
     private boolean closed; // guarded by lock
 
     Lifecycle(List<Part> parts, Duration drainTimeout, Environment environment) {
         this.parts = List.copyOf(parts);
+        this.unstarted = new ArrayList<>(parts);
         this.drainTimeout = drainTimeout;
         this.environment = environment;
     }
 
-    /** Closes all parts if one fails to start. The caller gets the first failure. */
     public void start() {
+        start(part -> true);
+    }
+
+    public void startWithoutConsuming() {
+        start(part -> !part.consumes());
+    }
+
+    /** Closes all parts if one fails to start. The caller gets the first failure. */
+    private void start(Predicate<Part> isWanted) {
         lock.lock();
         try {
-            if (started || closed) return;
-            started = true;
-            for (var part : parts) part.start().run();
+            if (closed) return;
+            var wanted = unstarted.stream().filter(isWanted).toList();
+            unstarted.removeIf(isWanted);
+            for (var part : wanted) part.start().run();
         } catch (RuntimeException | Error e) {
             closeBecauseOf(e);
             throw e;

@@ -16,6 +16,7 @@ import dev.tidings.internal.bridge.Acceptor;
 import dev.tidings.internal.bridge.BridgeNotes;
 import dev.tidings.internal.bridge.Forwarders;
 import dev.tidings.internal.change.AddedExchanges;
+import dev.tidings.internal.change.OwnedQueues;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.cursor.KnownCursors;
@@ -95,18 +96,18 @@ final class WithStore extends Assembly {
         direct.addTo(housekeeping.housekeeper);
         this.acceptor = newAcceptor(subscriptions, consumers, housekeeping, forwarders);
 
-        var parts = new ArrayList<>(connecting(topologyOf(consumers), housekeeping));
+        var parts = new ArrayList<>(connecting(topologyOf(consumers), ownedOf(subscriptions), housekeeping));
         parts.add(Part.startedBy(forwarders::start).at(DISCONNECT, forwarders::close));
         parts.add(Part.startedBy(housekeeping::startHealing)); // after a restore, it holds the timers of sagas
         if (sagas != null)
-            parts.add(Part.startedBy(sagas::start)
+            parts.add(Part.consuming(sagas::start)
                     .at(STOP_LOOPS, sagas::stop)
                     .waitingAt(AWAIT_LOOPS, left -> sagas.awaitEnd(left.get())));
         parts.add(Part.startedBy(housekeeping::startRecorder));
         parts.add(dueWatch(consumers, sagas));
         parts.addAll(working(requests, consumers, housekeeping.housekeeper, recurring));
         for (var each : history) parts.add(Part.startedBy(each::start).at(DISCONNECT, each::close));
-        parts.add(Part.startedBy(projections::start)
+        parts.add(Part.consuming(projections::start)
                 .at(STOP_LOOPS, projections::stop)
                 .waitingAt(AWAIT_HANDLERS, left -> projections.close(left.get())));
 
@@ -116,11 +117,11 @@ final class WithStore extends Assembly {
     }
 
     /** Returns the parts that start first, up to the relay. */
-    private List<Part> connecting(Topology topology, Housekeeping housekeeping) {
+    private List<Part> connecting(Topology topology, OwnedQueues queues, Housekeeping housekeeping) {
         return List.of(
                 Part.startedBy(() -> contact.verify(store, format)),
                 Part.startedBy(housekeeping::reportArchive),
-                Part.startedBy(() -> contact.connect(broker, topology, housekeeping.changes))
+                Part.startedBy(() -> contact.connect(broker, topology, queues, housekeeping.changes))
                         .at(DISCONNECT, broker::close),
                 Part.startedBy(housekeeping::startTrends),
                 Part.startedBy(relay::start).at(STOP_PUBLISHING, () -> relay.close(RELAY_CLOSES_WITHIN)));
@@ -161,7 +162,7 @@ final class WithStore extends Assembly {
         return new Acceptor(
                 subscriptions,
                 consumers.readers(),
-                new Acceptor.Parts(format, limits, alone, notes, housekeeping.identities, forwarders, environment));
+                new Acceptor.Parts(format, limits, alone, notes, forwarders, environment));
     }
 
     private SagaEngine newSagaEngine() {

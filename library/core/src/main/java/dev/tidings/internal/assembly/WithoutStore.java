@@ -52,7 +52,8 @@ final class WithoutStore extends Assembly {
         var description = descriptionOf(subscriptions);
         var topology = topologyOf(consumers);
         var parts = new ArrayList<Part>();
-        parts.add(Part.startedBy(() -> contact.connect(broker, topology)).at(DISCONNECT, broker::close));
+        parts.add(Part.startedBy(() -> contact.connect(broker, topology, ownedOf(subscriptions)))
+                .at(DISCONNECT, broker::close));
         parts.addAll(working(requests, consumers, housekeeper, recurring));
         var lifecycle = lifecycleOf(parts, description);
         this.engines = new Engines(strategy, unitOfWork, requests, recurring, consumers, lookout, lifecycle);

@@ -1,5 +1,6 @@
 package dev.tidings.internal.background;
 
+import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -171,7 +172,7 @@ public final class BackgroundTask {
                 "background task failed, task={} retryWithin={} ms: {}",
                 name,
                 pause.toMillis(),
-                failure.toString(),
+                HiddenTexts.without(failure, failure.toString()),
                 setbacks.unknownStack(failure)));
     }
 

@@ -1,5 +1,6 @@
 package dev.tidings.internal.background;
 
+import dev.tidings.internal.text.ShownFailure;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -37,12 +38,12 @@ public final class FailurePauses {
     }
 
     /**
-     * Returns the failure if the log has no stack of its kind yet, otherwise null. A kind is a class and the place of
+     * Returns a stand-in for the failure if the log has no stack of its kind yet, otherwise null. A kind is a class and the place of
      * the throw.
      */
     public synchronized @Nullable Throwable unknownStack(Throwable failure) {
         if (known.size() >= MOST_KINDS) known.clear();
-        return known.add(kind(failure)) ? failure : null;
+        return known.add(kind(failure)) ? ShownFailure.of(failure) : null;
     }
 
     private static String kind(Throwable failure) {

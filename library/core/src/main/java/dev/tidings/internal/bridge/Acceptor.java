@@ -8,7 +8,7 @@ import dev.tidings.Ordering;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.publish.BinaryHeaders;
-import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.PendingMessage;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.text.LogText;
@@ -19,9 +19,8 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.OutgoingMessage;
-import java.net.URI;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,7 +34,6 @@ public final class Acceptor {
     private final ForeignFormat foreign;
     private final UnitOfWork unitOfWork;
     private final BridgeNotes notes;
-    private final IdentityWatch identities;
     private final Forwarders forwarders;
     private final Environment environment;
 
@@ -45,7 +43,6 @@ public final class Acceptor {
             Limits limits,
             UnitOfWork unitOfWork,
             BridgeNotes notes,
-            IdentityWatch identities,
             Forwarders forwarders,
             Environment environment) {}
 
@@ -57,7 +54,6 @@ public final class Acceptor {
         this.foreign = new ForeignFormat(parts.forwarders().source(), parts.format(), parts.limits());
         this.unitOfWork = parts.unitOfWork();
         this.notes = parts.notes();
-        this.identities = parts.identities();
         this.forwarders = parts.forwarders();
         this.environment = parts.environment();
     }
@@ -67,24 +63,16 @@ public final class Acceptor {
         var now = environment.now().truncatedTo(ChronoUnit.MICROS);
         var message = foreign.encode(queue, received.orAt(now), readerOf(queue).coded()::covers);
         refuseEcho(message, received);
-        var outgoing = new OutgoingMessage("", queue, message.properties(), message.body());
+        var headers = new HashMap<>(message.properties().headers());
+        if (received.time() == null && now.equals(message.properties().timestamp()))
+            headers.put(Inbox.Note.UNTIMED, "true");
+        var outgoing = new OutgoingMessage("", queue, message.properties().headers(headers), message.body());
         var pending = new PendingMessage(outgoing, orderOf(message, subscription), true);
         unitOfWork.call(null, tx -> {
             requireNonNull(OwnedTransaction.behind(tx)).publishEncoded(pending);
             return pending;
         });
         notes.accepted(queue, isBare(message, received) ? requireNonNull(received.source()) : sourceOf(message));
-        if (subscription.isOnce()) watchIdentity(message, received, now);
-    }
-
-    /** The id of a whole CloudEvent is the sender's, and a repair may repeat it with another time. */
-    private void watchIdentity(IncomingMessage message, Received received, Instant now) {
-        var time = requireNonNull(message.properties().timestamp());
-        if (received.time() == null && time.equals(now))
-            identities.acceptedWithoutTime(message.queue(), sourceOf(message));
-        else if (received.hasTime() && isBare(message, received))
-            identities.accepted(
-                    new InboxKey(message.queue(), URI.create(sourceOf(message)), requireNonNull(received.id()), time));
     }
 
     private static String sourceOf(IncomingMessage message) {

@@ -12,6 +12,7 @@ import dev.tidings.internal.handler.NotForwardedException;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.subscription.RetryPolicy;
 import dev.tidings.internal.subscription.RoutePattern;
+import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import java.time.Duration;
@@ -62,7 +63,10 @@ final class Forwarder {
             };
             whenSending.accept(raw);
             var failure = new TimedSend(timeout, whenStuck, environment).failureOf(sink, event);
-            if (failure != null) throw judged(raw, failure);
+            if (failure != null) {
+                HiddenTexts.hideData(failure, raw.data(), raw.subject());
+                throw judged(raw, failure);
+            }
             breaker.answered(raw);
         };
     }

@@ -1,8 +1,6 @@
 package dev.tidings.internal.broker;
 
-import dev.tidings.Trouble;
 import dev.tidings.spi.MessageTypes;
-import java.util.List;
 
 /** The settings that a broker takes from the message types. */
 public interface DeclaredTypes {
@@ -13,13 +11,11 @@ public interface DeclaredTypes {
         public void declare(MessageTypes types) {}
 
         @Override
-        public List<Trouble> contradictions() {
-            return List.of();
-        }
+        public void requireAgreed() {}
     };
     /** Takes all types of the application, before the broker starts. */
     void declare(MessageTypes types);
 
-    /** Returns the settings that contradict each other, or those of another service. Asks no server. */
-    List<Trouble> contradictions();
+    /** @throws dev.tidings.ConfigurationException if another service contradicts the types; call it after a declaration */
+    void requireAgreed();
 }

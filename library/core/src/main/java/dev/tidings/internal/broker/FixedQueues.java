@@ -36,6 +36,14 @@ public record FixedQueues(Broker broker) implements QueueAdmin {
         throw refusal();
     }
 
+    @Override
+    public String claim(String queue, String owner) {
+        return owner;
+    }
+
+    @Override
+    public void disown(String queue, String owner) {}
+
     private static ConfigurationException refusal() {
         return new ConfigurationException(
                 "This broker cannot move work between queues. If it wraps a broker of Tidings,"

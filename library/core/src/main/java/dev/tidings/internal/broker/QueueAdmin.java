@@ -55,6 +55,14 @@ public interface QueueAdmin {
      */
     void rebind(Set<Topology.Binding> removed, Set<Topology.Binding> added);
 
+    /** Records the owner of a queue unless it has one, and returns the owner. The record outlasts the queue. */
+    String claim(String queue, String owner);
+
+    void disown(String queue, String owner);
+
+    /** @throws dev.tidings.ConfigurationException if the broker would drop unread messages of a declared queue */
+    default void requireLossless() {}
+
     /** Deletes a queue with its bindings and messages. Refuses one that has consumers. */
     void delete(String queue);
 }

@@ -2,6 +2,8 @@ package dev.tidings.internal.change;
 
 import dev.tidings.internal.store.Route;
 import dev.tidings.internal.store.ServicePast;
+import dev.tidings.internal.text.Advice;
+import dev.tidings.internal.text.LogText;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,11 +14,37 @@ final class ChangeTexts {
 
     private ChangeTexts() {}
 
+    static String otherOwner(String owner, String own) {
+        return "The tables of Tidings in this schema belong to " + LogText.of(owner) + ", and this is "
+                + LogText.of(own) + ". Give each application its own schema"
+                + Advice.either(". ", ": set tidings.store.schema. ") + sameOwner(owner);
+    }
+
+    static String foreignQueue(String queue, String owner, String own) {
+        var other = LogText.of(owner);
+        return "The queue " + queue + " belongs to " + other + ", and this is " + LogText.of(own)
+                + ". Each would get only a part of its messages, so give this subscription another name. "
+                + sameOwner(owner)
+                + " To take the queue over, "
+                + Advice.either(
+                        "add takenFrom(\"" + other + "\").",
+                        "set tidings.subscriptions.\"" + queue + "\".taken-from=" + other + ".");
+    }
+
+    private static String sameOwner(String owner) {
+        return "If this is that application under a new name, or one of its roles, "
+                + Advice.either(
+                        "call Tidings.builder().owner(\"" + LogText.of(owner) + "\").",
+                        "set tidings.owner=" + LogText.of(owner) + ".");
+    }
+
     static String otherTransport(String other, String own) {
         return "Another instance uses this store with " + other + ", and this one uses " + own
-                + ". They may both read. But they share the outbox, so a published message can take the wrong transport,"
-                + " and be lost there. If the service publishes, set the same transport, or give each transport its own"
-                + " schema. To change the transport, see docs/guide/transports.md.";
+                + ". They would share the outbox, so a message could take the wrong transport. Stop that instance; a killed one"
+                + " counts for half a minute. If the service publishes nothing, "
+                + Advice.either(
+                        "call Tidings.builder().besideOtherTransport().",
+                        "set tidings.store.beside-other-transport=true.");
     }
 
     static String moveBesideOtherTransport(ServicePast.Instance other) {

@@ -7,9 +7,6 @@ import dev.tidings.internal.store.ServicePast.Recorded;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.trouble.TroubleKind;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,7 +21,6 @@ final class ChangeTroubles {
 
     private final FormerQueues queues;
     private volatile List<Trouble> current = List.of();
-    private volatile List<Trouble> ofPublisher = List.of();
 
     ChangeTroubles(FormerQueues queues) {
         this.queues = queues;
@@ -32,23 +28,6 @@ final class ChangeTroubles {
 
     List<Trouble> current() {
         return current;
-    }
-
-    /** Returns the troubles that count only for an instance that publishes. */
-    List<Trouble> ofPublisher() {
-        return ofPublisher;
-    }
-
-    /** Replaces the report of a second transport. */
-    void updateTransport(Differences differences) {
-        var own = differences.declared().transport();
-        var found = differences.onOtherTransport().stream()
-                .map(other ->
-                        TroubleKind.RISKY_SETUP.at("transport", 1, ChangeTexts.otherTransport(other.transport(), own)))
-                .toList();
-        if (ofPublisher.isEmpty())
-            for (var each : found) log.warn("two transports share a store: {}", LogText.of(each.reason()));
-        ofPublisher = found;
     }
 
     /** Replaces the reports of queues that wait for a move. */
@@ -60,19 +39,11 @@ final class ChangeTroubles {
                         .toList());
     }
 
-    /** Replaces the reports of renames and leftovers. */
+    /** Replaces the reports of leftovers. */
     void update(Differences differences) {
-        var found = new LinkedHashMap<String, Trouble>();
-        var explained = new HashSet<Route>();
-        for (var rename : differences.renames()) {
-            if (isOtherHandler(rename, differences) || !isAtWork(rename.former(), differences)) continue;
-            var queue = rename.route().queue();
-            explained.add(rename.former().route());
-            found.putIfAbsent(queue, TroubleKind.QUEUE_RENAMED.at(queue, 1, ChangeTexts.rename(rename)));
-        }
-        var all = new ArrayList<>(found.values());
+        var all = new ArrayList<Trouble>();
         differences.leftovers().stream()
-                .filter(each -> !explained.contains(each.route()) && matters(each, differences))
+                .filter(each -> matters(each, differences))
                 .map(Recorded::route)
                 .collect(Collectors.groupingBy(Route::queue, TreeMap::new, Collectors.toList()))
                 .forEach((queue, routes) -> all.add(
@@ -81,18 +52,6 @@ final class ChangeTroubles {
                                         queue, routes.size(), ChangeTexts.leftBindings(queue, routes))
                                 : TroubleKind.QUEUE_LEFT.at(queue, 1, ChangeTexts.leftQueue(queue))));
         replace(false, all);
-    }
-
-    /** The instances of a service may have different roles, each with its own handlers in the same program. */
-    private static boolean isOtherHandler(Differences.Rename rename, Differences differences) {
-        var former = rename.former();
-        return former.isUsed() && (!differences.hasOwnSource(former) || isOtherClass(rename, differences.declared()));
-    }
-
-    private static boolean isOtherClass(Differences.Rename rename, Declaration declared) {
-        var theirs = rename.former().origins();
-        return Collections.disjoint(declared.queueOf(rename.route()).originPaths(), theirs)
-                && declared.hasLiteral(theirs, rename.former().route().queue());
     }
 
     /** Returns whether a route is still read or holds messages. */

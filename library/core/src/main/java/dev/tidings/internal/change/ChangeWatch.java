@@ -81,6 +81,7 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
             LinkedInbox inbox,
             Parking parking,
             Housekeeper housekeeper,
+            Ownership ownership,
             Environment environment) {}
 
     public ChangeWatch(OwnRecord own, AddedExchanges exchanges, Announcer announcer, Parts parts) {
@@ -165,7 +166,6 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
         for (int writes = 0; writes < MOST_WRITES; writes++) {
             var differences = own.read();
             if (!isCompared) judge(differences, connect);
-            troubles.updateTransport(differences);
             if (differences.refusal().isEmpty()) link(differences);
             var toHold = new HashSet<>(unread);
             toHold.retainAll(differences.concerned());
@@ -186,10 +186,18 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
     }
 
     private void judge(Differences differences, Runnable connect) {
+        var owner = own.records().claim(parts.ownership().owner());
+        if (owner != null)
+            throw new ConfigurationException(
+                    ChangeTexts.otherOwner(owner, parts.ownership().owner()));
         var refusal = differences.refusal();
         if (refusal.isPresent()) throw new ConfigurationException(refusal.get());
+        var beside = differences.onOtherTransport();
+        if (beside.isPresent() && !parts.ownership().allowsOtherTransport())
+            throw new ConfigurationException(ChangeTexts.otherTransport(
+                    beside.get().transport(), own.declared().transport()));
         for (var rename : differences.renames()) {
-            if (!rename.isCertain()) continue;
+            if (!rename.isRefused()) continue;
             if (!rename.former().isUsed()) connect.run();
             if (troubles.isAtWork(rename.former(), differences))
                 throw new ConfigurationException(
@@ -357,11 +365,6 @@ public final class ChangeWatch implements Chore, ServiceRecorder.Comparison {
     /** Any thread may call this. */
     public List<Trouble> troubles() {
         return troubles.current();
-    }
-
-    /** Returns the troubles that count only if this instance publishes. Any thread may call this. */
-    public List<Trouble> troublesOfPublisher() {
-        return troubles.ofPublisher();
     }
 
     @Override

@@ -34,9 +34,9 @@ final class Differences {
     /**
      * A route that seems to have changed its queue without saying so.
      *
-     * @param isCertain whether the literal with the former name has been edited, or that name is misspelt
+     * @param isRefused whether the start must fail if the former queue is at work
      */
-    record Rename(Route route, Recorded former, boolean isCertain) {}
+    record Rename(Route route, Recorded former, boolean isRefused) {}
 
     private record Pair(Route own, Recorded former) {
         Route old() {
@@ -254,7 +254,10 @@ final class Differences {
 
     List<Rename> renames() {
         return pairs().filter(this::seemsRenamed)
-                .map(pair -> new Rename(pair.own(), pair.former(), isCertain(pair)))
+                .map(pair -> new Rename(
+                        pair.own(),
+                        pair.former(),
+                        isCertain(pair) || (past.isNew(pair.own()) && !isOtherHandler(pair))))
                 .toList();
     }
 
@@ -277,6 +280,14 @@ final class Differences {
     private boolean isCertain(Pair pair) {
         return hasOwnSource(pair.former())
                 && (!unrecordedOf(pair.own()).isEmpty() || (past.isNew(pair.own()) && isEdited(pair)));
+    }
+
+    /** The instances of a service may have different roles, each with its own handlers in the same program. */
+    private boolean isOtherHandler(Pair pair) {
+        var former = pair.former();
+        return (former.isUsed() && !hasOwnSource(former))
+                || (!isEdited(pair)
+                        && declared.hasLiteral(former.origins(), pair.old().queue()));
     }
 
     /** An instance declares all literals of a class, so this class has lost the handler on the former queue. */

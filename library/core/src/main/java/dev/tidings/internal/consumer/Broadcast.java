@@ -1,8 +1,5 @@
 package dev.tidings.internal.consumer;
 
-import static java.util.Objects.requireNonNullElse;
-import static java.util.stream.Collectors.joining;
-
 import dev.tidings.Backoff;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
@@ -13,7 +10,6 @@ import dev.tidings.internal.consumer.failure.FailureSink;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.subscription.RetryPolicy;
-import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Environment;
@@ -143,12 +139,7 @@ final class Broadcast implements Source, FailureSink {
     /** Drops the message. Nobody could replay it, because its queue ends with this instance. */
     @Override
     public void store(InboundMessage message, Failure failure) {
-        // No dead letter keeps the stack, so the log must. The indent keeps foreign text from looking like a log line.
-        var stack = requireNonNullElse(failure.stack(), "")
-                .lines()
-                .map(line -> System.lineSeparator() + "\t" + LogText.of(line.strip()))
-                .collect(joining());
-        log.error("broadcast message dropped, {}: {}: {}{}", message, failure.reason(), failure.detail(), stack);
+        log.error("broadcast message dropped, {}: {}: {}", message, failure.reason(), failure.detail());
         missed();
         message.done();
     }

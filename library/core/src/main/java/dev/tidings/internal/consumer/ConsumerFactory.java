@@ -10,7 +10,6 @@ import dev.tidings.internal.consumer.concurrency.RateGate;
 import dev.tidings.internal.consumer.concurrency.Stopping;
 import dev.tidings.internal.consumer.failure.DeadLetterQueue;
 import dev.tidings.internal.consumer.failure.FailureClassifier;
-import dev.tidings.internal.consumer.failure.FailureClassifier.Destination;
 import dev.tidings.internal.consumer.failure.FailureSink;
 import dev.tidings.internal.consumer.failure.OwnParts;
 import dev.tidings.internal.consumer.failure.RepeatedFailures;
@@ -63,13 +62,12 @@ final class ConsumerFactory {
     final Map<String, Inlet> inlets = new HashMap<>();
     final Map<String, MessageReader> readers = new HashMap<>();
     final Map<String, FetchedMessages> fetched = new HashMap<>();
-    final List<PeerSubjects> peerSubjects = new ArrayList<>();
 
     /**
      * The choices for one queue.
      *
      * @param batch the most messages in one transaction
-     * @param destination the place of failed messages, to which the sink takes them
+     * @param comesBack whether the sink takes failed messages to the store
      */
     private record Setup(
             Source source,
@@ -77,7 +75,7 @@ final class ConsumerFactory {
             StoredCopies copies,
             TickTurns ticks,
             int batch,
-            Destination destination,
+            boolean comesBack,
             RetryingSink failures) {}
 
     ConsumerFactory(Consumers.Parts parts, Consumers.@Nullable StorePorts store) {
@@ -98,7 +96,6 @@ final class ConsumerFactory {
         var raw = RawMessages.of(queue, subscription.patterns(), parts.format());
         var records = new ForeignRecords(subscription.isOrdered());
         var subjects = PeerSubjects.of(subscription);
-        peerSubjects.add(subjects);
         var coded = CodedBodies.of(subscription, new Codecs(parts.limits(), environment));
         var reader = new MessageReader(parts.format(), handled, parts.limits(), bare, raw, records, subjects, coded);
         readers.put(queue, reader);
@@ -116,7 +113,7 @@ final class ConsumerFactory {
                 type -> raw != null || handled.types().named(type) != null,
                 new HandlerRunner(pipeline, kind.rules(), setup.copies(), setup.ticks()),
                 pipeline.report(),
-                classifierOf(subscription, setup.destination(), gates),
+                classifierOf(subscription, setup.comesBack(), gates),
                 setup.failures(),
                 new Postponement(setup.copies(), kind.deduplication()));
         var batches = kind.rules().batchesOf(setup.batch(), pipeline);
@@ -152,11 +149,10 @@ final class ConsumerFactory {
         if (subscription.isBroadcast()) {
             var broadcast = new Broadcast(subscription, parts.broker(), parts.environment());
             var failures = new RetryingSink(broadcast, gates.stopping(), Listeners.NONE);
-            return new Setup(broadcast, kind, StoredCopies.NONE, ticks, 1, Destination.LOG, failures);
+            return new Setup(broadcast, kind, StoredCopies.NONE, ticks, 1, false, failures);
         }
         var failures = reporting(sinkAtBroker(subscription), subscription, gates);
-        return new Setup(
-                inletOf(subscription), kind, StoredCopies.NONE, ticks, 1, Destination.DEAD_LETTER_QUEUE, failures);
+        return new Setup(inletOf(subscription), kind, StoredCopies.NONE, ticks, 1, false, failures);
     }
 
     private Setup withStore(
@@ -181,7 +177,7 @@ final class ConsumerFactory {
         boolean looksAhead = subscription.batch() == 1 && !subscription.isOrdered();
         Deduplication usual = subscription.isOnce()
                 ? new IdempotentReceiver(
-                        subscription.queue(),
+                        subscription,
                         store.memory(),
                         copies,
                         parts.unitOfWork(),
@@ -197,7 +193,7 @@ final class ConsumerFactory {
                 copies,
                 new TickTurns(store.recurrences(), subscription.isOnce(), parts.unitOfWork(), parts.environment()),
                 subscription.batch(),
-                Destination.STORE,
+                true,
                 reporting(sink, subscription, gates));
     }
 
@@ -218,13 +214,13 @@ final class ConsumerFactory {
                 queue, deduplication, handlers, calls, parts.tracing(), report, FailureClassifier::isOwnOutage);
     }
 
-    private FailureClassifier classifierOf(QueueSubscription subscription, Destination destination, Gates gates) {
+    private FailureClassifier classifierOf(QueueSubscription subscription, boolean comesBack, Gates gates) {
         var check = callsOf(subscription.queue(), OwnParts.ANSWERS_WITHIN);
         var own = new OwnParts(
                 parts.broker(), store == null ? null : store.memory().inbox(), check, parts.environment());
         var repeated = new RepeatedFailures(own, subscription.concurrency());
         return new FailureClassifier(
-                subscription.retryPolicy(), destination, repeated, gates.stopping(), parts.environment());
+                subscription.retryPolicy(), comesBack, repeated, gates.stopping(), parts.environment());
     }
 
     private HandlerCalls callsOf(String queue, @Nullable Duration timeout) {

@@ -13,7 +13,6 @@ import dev.tidings.internal.consumer.intake.Deduplication;
 import dev.tidings.internal.consumer.intake.FetchedMessages;
 import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.consumer.intake.MessageReader;
-import dev.tidings.internal.consumer.intake.PeerSubjects;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.cursor.CursorRecords;
@@ -54,7 +53,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,7 +72,6 @@ public final class Consumers {
     private final Map<String, Inlet> inlets;
     private final Map<String, MessageReader> readers;
     private final Map<String, FetchedMessages> fetched;
-    private final List<PeerSubjects> peerSubjects;
     private final ConnectionLimiter limiter;
     private final @Nullable StorePorts store;
     private final @Nullable PauseWatch pauses;
@@ -129,7 +126,6 @@ public final class Consumers {
         this.readers = factory.readers;
         this.fetched = factory.fetched;
         this.limiter = factory.limiter;
-        this.peerSubjects = factory.peerSubjects;
         this.store = store;
         this.pauses = store == null ? null : new PauseWatch(store.pauses(), consumers, parts.watch(), environment);
         this.orders = store == null ? null : new OrderWatch(consumers, store, parts.broker(), environment);
@@ -138,9 +134,8 @@ public final class Consumers {
 
     /** Returns the troubles of the subscriptions' setup. */
     public List<Trouble> troubles() {
-        var held = limiter.blamed().stream()
-                .map(each -> TroubleKind.POOL_HELD.at(each.queue(), each.connections(), each.reason()));
-        return Stream.concat(peerSubjects.stream().flatMap(each -> each.troubles().stream()), held)
+        return limiter.blamed().stream()
+                .map(each -> TroubleKind.POOL_HELD.at(each.queue(), each.connections(), each.reason()))
                 .toList();
     }
 

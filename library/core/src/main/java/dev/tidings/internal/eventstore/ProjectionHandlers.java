@@ -70,6 +70,7 @@ final class ProjectionHandlers {
     private StoredEvent<?> handle(UnitOfWork.Batch batch, EventRecord stored, @Nullable Preparation prepared)
             throws Exception {
         var event = codec.read(stored, codec.toRead(List.of(stored), batch::connection));
+        UsedKeys.see(event.data(), stored.stream().id());
         if (prepared != null) return handle(batch, stored, event, prepared);
         return interception.around(event.message(), preparation -> handle(batch, stored, event, preparation));
     }

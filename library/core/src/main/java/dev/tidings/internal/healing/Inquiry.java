@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the answer to one ask in the archive. It decides which messages a queue is owed. */
 final class Inquiry {
@@ -51,6 +52,7 @@ final class Inquiry {
     private final Map<String, Instant> asked;
     private final List<History> types;
     private final List<Debt> debts = new ArrayList<>();
+    private @Nullable List<String> patternsBeside;
 
     record Parts(ArchiveRecords records, ArchiveSettings settings, MessageTypes types) {}
 
@@ -131,7 +133,19 @@ final class Inquiry {
                 || row.key().lane() <= ArchiveRecords.Key.UNROUTED
                 || (isEvent(row)
                         && (row.createdAt().isAfter(debt.eventsSince())
-                                || debt.history().contains(row.message().type())));
+                                || debt.history().contains(row.message().type())))
+                || (debt.history().contains(row.message().type()) && hasOnlyBeenWatched(debt, row));
+    }
+
+    /** A queue for a pattern makes the broker accept a command whose handler has never started. */
+    private boolean hasOnlyBeenWatched(Debt debt, Row row) {
+        var type = parts.types().named(row.message().type());
+        if (type == null || !type.routingKey().equals(debt.claim().pattern())) return false;
+        if (patternsBeside == null) patternsBeside = parts.records().patternsBeside(ask.source());
+        var others = patternsBeside.stream()
+                .filter(each -> new KeyPattern(each).matches(row.routingKey()))
+                .toList();
+        return !others.isEmpty() && !others.contains(type.routingKey()) && !others.contains(row.routingKey());
     }
 
     private boolean isOwed(Row row) {

@@ -57,6 +57,7 @@ final class QueueHealer {
     private @Nullable Instant watermark;
     private boolean hasLooked;
     private boolean suspectsOthers;
+    private boolean wasCreated;
 
     QueueHealer(HealedQueue queue, FetchedMessages fetched, DatabaseClock clock, Healing.Parts parts) {
         this.queue = queue;
@@ -83,7 +84,7 @@ final class QueueHealer {
         // A consumer that changes its prefetch counts twice for a moment.
         var others = seen == Others.SOME && hasLooked && !suspectsOthers ? Others.UNKNOWN : seen;
         var sight = new StartRules.Sight(
-                isCreated, others, !hasLooked, parts.hasRandomIds().test(queue.name()));
+                isCreated, wasCreated, others, !hasLooked, parts.hasRandomIds().test(queue.name()));
         var next = new StartRules(queue, store, builtAt, sight).next();
         suspectsOthers = seen == Others.SOME;
         if (!write(next)) return false;
@@ -97,6 +98,7 @@ final class QueueHealer {
                             : "its waiting messages are gone, because "
                                     + queue.role().whyNot());
         hasLooked = true;
+        wasCreated = next.past().wasCreated();
         watermark = rounds.confirm(Watermarks.ofAll(store, queue.name(), own), store, queue.name(), instance);
         asksFor = suspectsOthers ? List.of() : turnsOf(store, instance);
         return true;

@@ -47,9 +47,10 @@ record StartRules(HealedQueue queue, Snapshot store, Instant builtAt, Sight sigh
      * What this instance has seen.
      *
      * @param isCreated whether the broker has lacked the queue
+     * @param wasCreated whether an earlier look has shown that Tidings created the queue. A failover may lose that record
      * @param isStarting whether it is the first look of this instance at the queue
      */
-    record Sight(boolean isCreated, Others others, boolean isStarting, boolean hasRandomIds) {}
+    record Sight(boolean isCreated, boolean wasCreated, Others others, boolean isStarting, boolean hasRandomIds) {}
 
     QueueCursors next() {
         var stored = store.of(queue.name());
@@ -91,7 +92,7 @@ record StartRules(HealedQueue queue, Snapshot store, Instant builtAt, Sight sigh
         boolean hasArrived = sight.isStarting() && !past.server().equals(store.server());
         return new Past(
                 past.recordedAt(),
-                past.wasCreated() || (sight.isCreated() && isNew),
+                past.wasCreated() || sight.wasCreated() || (sight.isCreated() && isNew),
                 sight.isCreated() && !isNew ? store.now() : past.vanishedAt(),
                 past.hasRandomIds() || sight.hasRandomIds(),
                 store.server(),

@@ -140,14 +140,13 @@ public final class LinkedInbox implements Inbox {
     }
 
     @Override
-    public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
-        return inbox.add(transaction, ofEachQueue(keys), marks);
+    public boolean add(Connection transaction, List<InboxKey> keys, Map<String, Note> notes) throws SQLException {
+        return inbox.add(transaction, ofEachQueue(keys), notes);
     }
 
     @Override
-    public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
-            throws SQLException {
-        inbox.addReceipts(transaction, ofEachQueue(keys), marks);
+    public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, Note> notes) throws SQLException {
+        inbox.addReceipts(transaction, ofEachQueue(keys), notes);
     }
 
     private static List<InboxKey> ofEachQueue(List<InboxKey> keys) {
@@ -169,8 +168,10 @@ public final class LinkedInbox implements Inbox {
     }
 
     @Override
-    public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException {
-        return inbox.knownFromAnotherTime(keys, tolerance);
+    public List<Long> contentsOf(InboxKey key) throws SQLException {
+        var all = new ArrayList<Long>();
+        for (var each : keysOf(key).toList()) all.addAll(inbox.contentsOf(each));
+        return all;
     }
 
     @Override

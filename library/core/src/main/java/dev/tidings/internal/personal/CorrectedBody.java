@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
 
+import dev.tidings.internal.text.JsonValue;
 import dev.tidings.spi.PersonalCipher;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -12,6 +12,7 @@ import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
+import dev.tidings.spi.PersonalCipher;
 import dev.tidings.spi.PersonalComponent;
 import java.sql.Connection;
 import java.util.Collection;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyedFormat implements MessageFormat {
 
     private final MessageFormat format;
+    private final UnreadValues unread;
     private final @Nullable Keys keys;
     private final @Nullable Supplier<Connection> transaction;
 
@@ -48,10 +50,12 @@ public final class KeyedFormat implements MessageFormat {
 
     private KeyedFormat(
             MessageFormat format,
+            UnreadValues unread,
             @Nullable Keys keys,
             @Nullable Supplier<Connection> transaction,
             @Nullable Reader reader) {
         this.format = format;
+        this.unread = unread;
         this.keys = keys;
         this.transaction = transaction;
         this.reader = reader;
@@ -64,7 +68,11 @@ public final class KeyedFormat implements MessageFormat {
      *     personal data
      */
     public static KeyedFormat of(
-            MessageFormat format, @Nullable PersonalKeys stored, List<String> masterKeys, MessageTypes types) {
+            MessageFormat format,
+            @Nullable PersonalKeys stored,
+            List<String> masterKeys,
+            MessageTypes types,
+            UnreadValues unread) {
         for (var type : types.all()) {
             boolean isPersonal = PersonalComponent.isIn(type.dataClass()); // refuses a wrong mark
             if (isPersonal && stored != null && masterKeys.isEmpty())
@@ -75,7 +83,7 @@ public final class KeyedFormat implements MessageFormat {
         }
         var masters = masterKeys.isEmpty() ? null : new MasterKeys(masterKeys);
         var keys = stored == null || masters == null ? null : new Keys(stored, masters, new ErasureTrial(format));
-        return new KeyedFormat(format, keys, null, null);
+        return new KeyedFormat(format, unread, keys, null, null);
     }
 
     /** @throws ConfigurationException if the keys of persons were encrypted with another master key */
@@ -85,7 +93,7 @@ public final class KeyedFormat implements MessageFormat {
 
     @Override
     public KeyedFormat in(Supplier<Connection> transaction) {
-        return keys == null ? this : new KeyedFormat(format, keys, transaction, reader);
+        return keys == null ? this : new KeyedFormat(format, unread, keys, transaction, reader);
     }
 
     /** Returns this format for one call that reads these data. All their keys are fetched in one query. */
@@ -93,7 +101,7 @@ public final class KeyedFormat implements MessageFormat {
         if (keys == null) return this;
         var ids =
                 data.get().flatMap(each -> EncryptedValue.keysIn(each).stream()).collect(Collectors.toSet());
-        return new KeyedFormat(format, keys, transaction, reader(keys, ids));
+        return new KeyedFormat(format, unread, keys, transaction, reader(keys, ids));
     }
 
     /** Returns whether the data of {@link #reading} has a value whose key is erased, or was never here. */
@@ -187,8 +195,9 @@ public final class KeyedFormat implements MessageFormat {
     /** Fetches no keys if there are no types, because only the envelope is read then. */
     @Override
     public Message<?> decode(IncomingMessage incoming, MessageTypes types) {
-        if (keys == null || types.all().isEmpty()) return format.decode(incoming, types);
-        return toRead(new String(incoming.body(), ISO_8859_1)).decode(incoming, types);
+        var body = types.all().isEmpty() ? "" : new String(incoming.body(), ISO_8859_1);
+        if (!body.contains(PersonalCipher.MARK)) return format.decode(incoming, types);
+        return unread.refusedIn(() -> toRead(body).decode(incoming, types));
     }
 
     @Override

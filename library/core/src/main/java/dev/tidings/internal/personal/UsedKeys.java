@@ -4,11 +4,8 @@ import dev.tidings.Personal;
 import dev.tidings.StoreException;
 import dev.tidings.Transaction;
 import dev.tidings.internal.context.WorkContext;
-import dev.tidings.internal.text.HiddenTexts;
 import java.sql.SQLTransactionRollbackException;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -29,16 +26,12 @@ public final class UsedKeys {
 
     private static final Logger log = LoggerFactory.getLogger(Personal.class);
 
-    /** Limits the memory of work that reads a long stream. */
-    private static final int MOST_CHARACTERS = 256 * 1024;
-
     /** The SQL state of a serialization failure. Handlers repeat it without using an attempt. */
     private static final String CONFLICT = "40001";
 
     private final boolean mayOutlastTransaction;
     private final Map<String, Use> byPerson = new HashMap<>();
-    private final List<String> decrypted = new ArrayList<>();
-    private int characters;
+    private final SeenValues seen = new SeenValues();
 
     /** A transaction that remembers its keys between calls. */
     public interface Holder {
@@ -91,25 +84,29 @@ public final class UsedKeys {
         this.mayOutlastTransaction = mayOutlastTransaction;
     }
 
-    /** Runs work with these keys. Texts of its failure omit the values that it, or work within it, has decrypted. */
+    /** Runs work with these keys. Texts of its failure omit the values that it, or work within it, has seen. */
     @SuppressWarnings("CatchingUnchecked") // an Error has a text too
     public <R extends @Nullable Object, X extends Exception> R during(Work<R, X> work) throws X {
         var outer = WorkContext.find(UsedKeys.class);
         try {
             return WorkContext.<R, X>with(this, work::run);
         } catch (Throwable e) {
-            if (!decrypted.isEmpty()) HiddenTexts.hide(e, texts());
+            seen.hideIn(e);
             throw e;
         } finally {
 
-            if (outer != null) decrypted.forEach(outer::decrypted);
+            if (outer != null) seen.addTo(outer.seen);
         }
     }
 
-    /** Hides the values that the thread's running work has decrypted, for a failure that does not end this work. */
+    /** Hides the values that the thread's running work has seen, for a failure that does not end this work. */
     public static void hideIn(Throwable failure) {
-        var running = ofThread();
-        if (!running.decrypted.isEmpty()) HiddenTexts.hide(failure, running.texts());
+        ofThread().seen.hideIn(failure);
+    }
+
+    /** Notes that the thread's running work gets this data. */
+    public static void see(Object data, @Nullable String subject) {
+        ofThread().seen.add(data, subject);
     }
 
     /** Runs work as a part of the thread's running work. If there is none, it uses the keys of the transaction. */
@@ -203,16 +200,6 @@ public final class UsedKeys {
 
     /** @param value as the format has written it */
     void decrypted(String value) {
-        if (characters >= MOST_CHARACTERS) return;
-        characters += value.length();
-        decrypted.add(value);
-    }
-
-    private Set<String> texts() {
-        return decrypted.stream()
-                .flatMap(value -> JsonValue.allIn(value).stream())
-                .map(JsonValue::text)
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.toSet());
+        seen.decrypted(value);
     }
 }

@@ -26,8 +26,6 @@ final class Ticker implements BackgroundTask.Pass {
 
     private static final Logger log = LoggerFactory.getLogger(Recurring.class);
 
-    private static final int ATTEMPTS = 10;
-
     /** The database may become another server, with an earlier position. */
     private static final Duration LONGEST_SLEEP = Duration.ofSeconds(10);
 
@@ -90,7 +88,6 @@ final class Ticker implements BackgroundTask.Pass {
     private Duration attempt(@Nullable Position position, Instant open, Instant tick) throws Exception {
         var known = failure;
         int attempts = known != null && known.tick().equals(tick) ? known.attempts() : 0;
-        if (attempts >= ATTEMPTS) return LONGEST_SLEEP;
         Record data = null;
         try {
             data = dataAt(tick);
@@ -102,7 +99,7 @@ final class Ticker implements BackgroundTask.Pass {
             return failed(tick, attempts + 1, e);
         }
         recovered();
-        if (tick.isAfter(open))
+        if (tick.isAfter(open) && !recurring.skipsMissed())
             log.warn("late ticks skipped, name={} first={} published={}", recurring.name(), open, tick);
         return Duration.ZERO;
     }
@@ -143,17 +140,13 @@ final class Ticker implements BackgroundTask.Pass {
     private Duration failed(Instant tick, int attempts, Throwable e) {
         var reason = LogText.of(e);
         failure = new Failure(tick, attempts, "tick " + tick + ": " + reason);
-        var stack = pauses.unknownStack(e);
-        if (attempts < ATTEMPTS)
-            log.warn("tick failed, name={} tick={} attempt={}: {}", recurring.name(), tick, attempts, reason, stack);
-        else
-            log.error(
-                    "tick failed for the last time, name={} tick={}: {}. A restart tries it again, until the next tick"
-                            + " is due",
-                    recurring.name(),
-                    tick,
-                    reason,
-                    stack);
+        log.warn(
+                "tick failed, name={} tick={} attempt={}: {}",
+                recurring.name(),
+                tick,
+                attempts,
+                reason,
+                pauses.unknownStack(e));
         return pauses.pause();
     }
 

@@ -13,8 +13,13 @@ import org.jspecify.annotations.Nullable;
 /** The rules that choose and identify the next tick. */
 final class Ticks {
 
-    /** Covers a restart or a failover, and bounds the messages that follow it. */
+    /** Covers a restart or a failover. */
     static final Duration GRACE = Duration.ofMinutes(10);
+
+    /** An inbox parks an older tick. */
+    private static final Duration OLDEST_MISSED = Duration.ofDays(7);
+
+    private static final int MOST_MISSED = 1_000;
 
     private Ticks() {}
 
@@ -28,21 +33,25 @@ final class Ticks {
         return recurring.tickAfter(from.isAfter(position.last()) ? from : position.last());
     }
 
-    /** Returns the first tick from {@code open} on that is within the grace, or else the newest one that is due. */
+    /** Returns the first tick from {@code open} on that is to be published. {@code open} must be due. */
     static Instant afterDowntime(Recurring recurring, Instant open, Instant now) {
-        var limit = now.minus(GRACE);
-        if (open.isAfter(limit)) return open;
-        var recent = recurring.tickAfter(limit);
-        if (!recent.isAfter(now)) return recent;
-        // Bisects, because years may have passed. A due tick follows low, and none follows high.
+        if (!isSkipped(recurring, open, now)) return open;
+        // Bisects, because years may have passed. The tick after low is skipped, and that after high is not.
         long low = open.getEpochSecond() - 1;
         long high = now.getEpochSecond();
         while (high - low > 1) {
             long middle = (low + high) / 2;
-            if (recurring.tickAfter(Instant.ofEpochSecond(middle)).isAfter(now)) high = middle;
-            else low = middle;
+            if (isSkipped(recurring, recurring.tickAfter(Instant.ofEpochSecond(middle)), now)) low = middle;
+            else high = middle;
         }
-        return Instant.ofEpochSecond(high);
+        return recurring.tickAfter(Instant.ofEpochSecond(high));
+    }
+
+    private static boolean isSkipped(Recurring recurring, Instant tick, Instant now) {
+        int most = recurring.skipsMissed() || tick.isBefore(now.minus(OLDEST_MISSED)) ? 1 : MOST_MISSED;
+        var later = tick;
+        for (int i = 0; i < most && !later.isAfter(now); i++) later = recurring.tickAfter(later);
+        return !later.isAfter(now);
     }
 
     /**

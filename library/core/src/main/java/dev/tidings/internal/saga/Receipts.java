@@ -26,8 +26,11 @@ record Receipts(String queue, Deduplication usual, InboxMemory memory) implement
     }
 
     @Override
-    public void note(Supplier<Connection> transaction, List<Message<?>> messages) throws SQLException {
-        memory.noteReceipts(transaction.get(), queue, messages);
+    public void note(Supplier<Connection> transaction, List<Handled> messages) throws SQLException {
+        memory.noteReceipts(
+                transaction.get(),
+                queue,
+                messages.stream().<Message<?>>map(Handled::message).toList());
     }
 
     /** The queue for replies to a retired version would keep the inbox from forgetting. */

@@ -8,6 +8,7 @@ import dev.tidings.UnavailableException;
 import dev.tidings.internal.handler.NothingToUndo;
 import dev.tidings.internal.handler.OtherVersionException;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.saga.SagaEvent.Sent;
@@ -390,6 +391,7 @@ final class SagaProcess<S extends Record> {
 
     private SagaInstance<S> read(KeptSaga kept, MessageFormat format) {
         var state = format.decodeData(kept.state(), saga.state());
+        UsedKeys.see(state, kept.key());
         return SagaInstance.of(kept.id(), kept.status(), kept.progress(), state);
     }
 

@@ -42,6 +42,9 @@ public interface ArchiveRecords {
     /** Raises the highest positions from which a queue has asked, by pattern. Returns those from before. */
     Map<String, Instant> note(Source source, Map<String, Instant> reached);
 
+    /** Returns the patterns with which other queues have asked on the exchange of a source. */
+    List<String> patternsBeside(Source source);
+
     /** Returns the promised messages of a source in one page that follows a position. */
     Page list(Source source, Instant after, Instant until);
 

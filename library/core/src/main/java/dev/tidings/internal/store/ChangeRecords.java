@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ChangeRecords {
 
+    /** Records the first application that asks as the store's owner. Returns the owner if it is another one. */
+    @Nullable
+    String claim(String application);
+
     /** Notes that the instance runs, and returns the record. */
     ServicePast read(String instance);
 

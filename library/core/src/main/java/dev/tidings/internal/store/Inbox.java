@@ -37,17 +37,41 @@ public interface Inbox {
     }
 
     /**
+     * What the inbox keeps beside a key.
+     *
+     * @param mark the text of the message's {@code RunMark}
+     * @param content a hash of its type and its data
+     * @param isUntimed whether its time is only that of its arrival. The inbox then remembers it for {@link #UNTIMED_LASTS}
+     */
+    record Note(@Nullable String mark, @Nullable Long content, boolean isUntimed) {
+
+        public static final Note NONE = new Note(null, null, false);
+
+        /** The header of such a message. */
+        public static final String UNTIMED = "tidings-untimed";
+
+        public static final Duration UNTIMED_LASTS = Duration.ofDays(365);
+
+        public static String nameOf(InboxKey key) {
+            return key.source() + " " + key.id();
+        }
+
+        public static Note of(InboxKey key, Map<String, Note> notes) {
+            return notes.getOrDefault(nameOf(key), NONE);
+        }
+    }
+
+    /**
      * Remembers messages in the transaction that handled them. Waits for another transaction that adds the same.
      *
-     * @param marks the {@code RunMark} of a message by its id
+     * @param notes by {@link Note#nameOf}; a key may have none
      * @return false if one of them was known; the transaction must be rolled back
      */
-    boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException;
+    boolean add(Connection transaction, List<InboxKey> keys, Map<String, Note> notes) throws SQLException;
 
     /** Adds the keys that it lacks. A known key does not keep the transaction from its commit. */
-    default void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
-            throws SQLException {
-        add(transaction, keys, marks);
+    default void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, Note> notes) throws SQLException {
+        add(transaction, keys, notes);
     }
 
     /** @param mark the text of its {@code RunMark} */
@@ -59,8 +83,8 @@ public interface Inbox {
     /** Returns whether a consumer has an entry whose mark names a run. */
     boolean hasNamedRuns(String consumer) throws SQLException;
 
-    /** Returns the keys whose messages it knows with a time that is further away than the tolerance. */
-    List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException;
+    /** Returns the {@linkplain Note#content contents} of all noted copies of a message. */
+    List<Long> contentsOf(InboxKey key) throws SQLException;
 
     /**
      * Notes the progress of consumers, prepares the next days, and deletes entries that no consumer needs. If several

@@ -45,4 +45,8 @@ public interface UnhandledMessages {
      * @return whether a letter has given up the id
      */
     boolean freeIdFor(UnhandledMessage corrected) throws SQLException;
+
+    /** Returns the stored message with this identity as it came, or null. */
+    @Nullable
+    UnhandledMessage find(InboxKey key) throws SQLException;
 }

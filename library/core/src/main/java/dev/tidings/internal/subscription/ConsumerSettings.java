@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param isOwn whether an engine of Tidings has declared the queue
  */
 record ConsumerSettings(
-        int concurrency,
+        @Nullable Integer concurrency,
         int perSecond,
         @Nullable Duration ageBudget,
         @Nullable Duration timeout,
@@ -32,8 +32,12 @@ record ConsumerSettings(
         boolean isOwn,
         boolean onPlatformThreads) {
 
-    static final ConsumerSettings DEFAULT = new ConsumerSettings(
-            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 0, null, null, null, BareRules.NONE, false, false);
+    static final ConsumerSettings DEFAULT =
+            new ConsumerSettings(null, 0, null, null, true, 0, null, null, null, BareRules.NONE, false, false);
+
+    int threads() {
+        return concurrency == null ? Subscription.DEFAULT_CONCURRENCY : concurrency;
+    }
 
     ConsumerSettings concurrency(int concurrency) {
         return new ConsumerSettings(
@@ -227,7 +231,7 @@ record ConsumerSettings(
         if (breaker != null && other.breaker() != null && !breaker.equals(other.breaker()))
             throw conflict(queue, "two subscriptions set different circuit breakers. Set it in one place.");
         return new ConsumerSettings(
-                Math.min(concurrency, other.concurrency()),
+                concurrency == null && other.concurrency() == null ? null : Math.min(threads(), other.threads()),
                 lowerRate(perSecond, other.perSecond()),
                 shorter(ageBudget, other.ageBudget()),
                 shorter(timeout, other.timeout()),

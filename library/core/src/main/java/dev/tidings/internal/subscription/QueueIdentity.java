@@ -13,9 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param origins empty unless an annotation has the name as a literal. Any other name may differ by instance
  * @param isShared whether services with other stores may read the queue
  * @param heals false if the application gives up what the broker loses
+ * @param skipsReusedIds whether a message with a known id is skipped whatever its content
+ * @param formerOwners the applications from which this one may take the queue
  */
-public record QueueIdentity(@Nullable Set<String> formerly, Set<Origin> origins, boolean isShared, boolean heals) {
-    static final QueueIdentity UNKNOWN = new QueueIdentity(null, Set.of(), false, true);
+public record QueueIdentity(
+        @Nullable Set<String> formerly,
+        Set<Origin> origins,
+        boolean isShared,
+        boolean heals,
+        boolean skipsReusedIds,
+        Set<String> formerOwners) {
+    static final QueueIdentity UNKNOWN = new QueueIdentity(null, Set.of(), false, true, false, Set.of());
 
     /**
      * A class with an annotation that has the queue's name as a literal.
@@ -29,7 +37,12 @@ public record QueueIdentity(@Nullable Set<String> formerly, Set<Origin> origins,
         var former =
                 formerly == null ? other.formerly : other.formerly == null ? formerly : union(formerly, other.formerly);
         return new QueueIdentity(
-                former, union(origins, other.origins), isShared || other.isShared, heals && other.heals);
+                former,
+                union(origins, other.origins),
+                isShared || other.isShared,
+                heals && other.heals,
+                skipsReusedIds || other.skipsReusedIds,
+                union(formerOwners, other.formerOwners));
     }
 
     private static <T> Set<T> union(Set<T> some, Set<T> others) {

@@ -311,22 +311,32 @@ public final class QueueSubscription implements Subscription {
         for (var former : queues)
             if (!Correlation.isValidId(former) || former.equals(queue))
                 throw invalid("formerly needs the name of another queue, not '" + LogText.of(former) + "'.");
-        return with(new QueueIdentity(Set.copyOf(List.of(queues)), Set.of(), false, true));
+        return with(new QueueIdentity(Set.copyOf(List.of(queues)), Set.of(), false, true, false, Set.of()));
     }
 
     @Override
     public QueueSubscription shared() {
-        return with(new QueueIdentity(null, Set.of(), true, true));
+        return with(new QueueIdentity(null, Set.of(), true, true, false, Set.of()));
     }
 
     @Override
     public QueueSubscription withoutHealing() {
-        return with(new QueueIdentity(null, Set.of(), false, false));
+        return with(new QueueIdentity(null, Set.of(), false, false, false, Set.of()));
+    }
+
+    @Override
+    public QueueSubscription skipReusedIds() {
+        return with(new QueueIdentity(null, Set.of(), false, true, true, Set.of()));
+    }
+
+    @Override
+    public QueueSubscription takenFrom(String owner) {
+        return with(new QueueIdentity(null, Set.of(), false, true, false, Set.of(owner)));
     }
 
     /** Says that an annotation has the queue's name as a literal, so that each instance of this version has that name. */
     public QueueSubscription namedIn(QueueIdentity.Origin origin) {
-        return with(new QueueIdentity(null, Set.of(origin), false, true));
+        return with(new QueueIdentity(null, Set.of(origin), false, true, false, Set.of()));
     }
 
     private QueueSubscription with(QueueIdentity more) {
@@ -433,7 +443,12 @@ public final class QueueSubscription implements Subscription {
 
     @Override
     public int concurrency() {
-        return settings.concurrency();
+        return settings.threads();
+    }
+
+    /** Returns whether the application has chosen the concurrency. */
+    public boolean hasConcurrency() {
+        return settings.concurrency() != null;
     }
 
     /** Returns 0 if there is no limit. */

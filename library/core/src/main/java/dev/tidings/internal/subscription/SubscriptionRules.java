@@ -21,8 +21,8 @@ public record SubscriptionRules(String queue, DeclaredHandlers handlers, Consume
         if (!Correlation.isValidId(queue) || queue.length() > LONGEST_QUEUE_NAME || queue.startsWith("amq."))
             throw new ConfigurationException("Invalid queue name '" + queue + "'. Use up to " + LONGEST_QUEUE_NAME
                     + " visible ASCII characters that do not begin with amq.");
-        if (settings.concurrency() < 1 || settings.concurrency() > HIGHEST_CONCURRENCY)
-            throw invalid("concurrency must be 1 to " + HIGHEST_CONCURRENCY + ", not " + settings.concurrency() + ".");
+        if (settings.threads() < 1 || settings.threads() > HIGHEST_CONCURRENCY)
+            throw invalid("concurrency must be 1 to " + HIGHEST_CONCURRENCY + ", not " + settings.threads() + ".");
         requireCompatible();
     }
 

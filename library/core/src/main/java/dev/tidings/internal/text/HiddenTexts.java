@@ -2,29 +2,35 @@ package dev.tidings.internal.text;
 
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps personal data out of the texts of failures, which Tidings stores without encryption. The exception itself stays
- * unchanged, because its type decides what follows. Thread-safe.
+ * Keeps the values of messages out of the texts of failures. Each log line, span and reason passes {@link #without}. The
+ * exception itself stays unchanged, because its type decides what follows. Thread-safe.
  */
 public final class HiddenTexts {
 
-    private static final String INSTEAD = "(personal)";
+    private static final String PERSONAL = "(personal)";
+    private static final String VALUE = "*";
     private static final int DEEPEST_CAUSE = 20;
 
     /** Shorter texts identify nobody, and would garble line numbers. */
     private static final int SHORTEST = 3;
 
     /** Bounds the texts of an exception that is thrown again and again. */
-    private static final int MOST_EARLIER = 1_000;
+    private static final int MOST_EARLIER = 100_000;
 
-    private static final Map<Failure, Set<String>> BY_FAILURE = new ConcurrentHashMap<>();
+    /** Each hidden text with its replacement. */
+    private static final Map<Failure, Map<String, String>> BY_FAILURE = new ConcurrentHashMap<>();
+
     private static final ReferenceQueue<Throwable> COLLECTED = new ReferenceQueue<>();
 
     private HiddenTexts() {}
@@ -52,16 +58,31 @@ public final class HiddenTexts {
         }
     }
 
-    /** Notes texts that no description of this failure may contain. */
+    /** Notes personal texts, which no description of this failure may contain. */
     public static void hide(Throwable failure, Set<String> texts) {
-        forgetCollected();
-        BY_FAILURE.merge(new Failure(failure, COLLECTED), texts, HiddenTexts::both);
+        hide(failure, texts, PERSONAL);
     }
 
-    private static Set<String> both(Set<String> earlier, Set<String> later) {
-        var both = new HashSet<>(later);
-        earlier.stream().limit(MOST_EARLIER).forEach(both::add);
-        return both;
+    /**
+     * Notes data whose values only those may see who may read bodies.
+     *
+     * @param subject stays, because everybody sees it beside the failure
+     */
+    public static void hideData(Throwable failure, Object data, @Nullable String subject) {
+        var values = DataValues.in(data);
+        values.remove(subject);
+        hide(failure, values, VALUE);
+    }
+
+    private static void hide(Throwable failure, Set<String> texts, String instead) {
+        forgetCollected();
+        var hidden = BY_FAILURE.computeIfAbsent(new Failure(failure, COLLECTED), any -> new ConcurrentHashMap<>());
+        if (hidden.size() > MOST_EARLIER) hidden.clear();
+        for (var text : texts) if (text.length() >= SHORTEST) hidden.merge(text, instead, HiddenTexts::stricter);
+    }
+
+    private static String stricter(String one, String other) {
+        return one.equals(PERSONAL) ? one : other;
     }
 
     private static void forgetCollected() {
@@ -70,37 +91,63 @@ public final class HiddenTexts {
 
     /** Returns a description of a failure without the hidden texts of the failure and its causes. */
     public static String without(Throwable failure, String description) {
-        forgetCollected();
-        if (BY_FAILURE.isEmpty()) return description;
-        var longestFirst = hiddenIn(failure).stream()
-                .filter(text -> text.length() >= SHORTEST)
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .toList();
-        var rest = description;
-        for (var text : longestFirst) rest = without(text, rest);
-        return rest;
+        var causes = causesOf(failure);
+        return without(hiddenIn(causes), withoutRows(causes, description));
+    }
+
+    /** Returns a description for those who may read bodies. Tidings stores it without encryption. */
+    public static String withoutPersonal(Throwable failure, String description) {
+        var hidden = hiddenIn(causesOf(failure));
+        hidden.values().removeIf(VALUE::equals);
+        return without(hidden, description);
+    }
+
+    /** After its first line, an error of PostgreSQL quotes rows and keys, and cuts long values. */
+    private static String withoutRows(List<Throwable> causes, String description) {
+        var message = causes.getLast() instanceof SQLException root ? root.getMessage() : null;
+        int end = message == null ? -1 : message.indexOf("\n  ");
+        return message == null || end < 0 ? description : description.replace(message.substring(end), "");
     }
 
     @SuppressWarnings("CatchingUnchecked") // an exception's own getCause may throw anything
-    private static Set<String> hiddenIn(Throwable failure) {
-        var hidden = new HashSet<String>();
+    private static List<Throwable> causesOf(Throwable failure) {
+        var causes = new ArrayList<Throwable>();
         try {
-            int depth = 0;
-            for (var cause = failure; cause != null && depth < DEEPEST_CAUSE; cause = cause.getCause(), depth++)
-                hidden.addAll(BY_FAILURE.getOrDefault(new Failure(cause, null), Set.of()));
-            return hidden;
+            for (var cause = failure; cause != null && causes.size() < DEEPEST_CAUSE; cause = cause.getCause())
+                causes.add(cause);
+            return causes;
         } catch (Throwable e) {
-            return hidden;
+            return causes;
         }
     }
 
+    private static Map<String, String> hiddenIn(List<Throwable> causes) {
+        forgetCollected();
+        var hidden = new HashMap<String, String>();
+        for (var cause : causes)
+            BY_FAILURE
+                    .getOrDefault(new Failure(cause, null), Map.of())
+                    .forEach((text, instead) -> hidden.merge(text, instead, HiddenTexts::stricter));
+        return hidden;
+    }
+
+    private static String without(Map<String, String> hidden, String description) {
+        var longestFirst = hidden.entrySet().stream()
+                .filter(each -> description.contains(each.getKey()))
+                .sorted(Comparator.comparingInt(each -> -each.getKey().length()))
+                .toList();
+        var rest = description;
+        for (var each : longestFirst) rest = without(each.getKey(), each.getValue(), rest);
+        return rest;
+    }
+
     /** Replaces whole words only: the name Ada leaves an Adapter alone. */
-    private static String without(String text, String description) {
+    private static String without(String text, String instead, String description) {
         var rest = new StringBuilder();
         int copied = 0;
         for (int at = description.indexOf(text); at >= 0; at = description.indexOf(text, Math.max(at + 1, copied))) {
             if (isInWord(description, at) || isInWord(description, at + text.length())) continue;
-            rest.append(description, copied, at).append(INSTEAD);
+            rest.append(description, copied, at).append(instead);
             copied = at + text.length();
         }
         return copied == 0

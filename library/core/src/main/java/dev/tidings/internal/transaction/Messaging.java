@@ -60,6 +60,11 @@ public final class Messaging {
         return publisher;
     }
 
+    /** Returns the same publisher, which refuses calls inside these transactions. */
+    public Publisher publisherOutside(Transactions transactions, boolean hasDatabase) {
+        return new OutsideTransactions(publisher, transactions, hasDatabase);
+    }
+
     /** Returns the types that have been published here, in any way. */
     public PublishedTypes published() {
         return factory.published();

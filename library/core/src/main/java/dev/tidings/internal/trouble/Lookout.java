@@ -128,7 +128,6 @@ public final class Lookout {
             case HANDLERS_STUCK -> each(work.stuckHandlers(), (queue, count) -> kind.at(queue, count, ""));
             case TICK_FAILS -> each(work.failingTicks(), (name, reason) -> kind.at(name, 1, reason));
             case QUEUE_MOVING,
-                    QUEUE_RENAMED,
                     QUEUE_LEFT,
                     BINDING_LEFT,
                     QUEUE_SHARED,

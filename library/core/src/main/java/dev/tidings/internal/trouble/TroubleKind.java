@@ -110,7 +110,6 @@ public enum TroubleKind {
     SINK_FAILS(WARNING, INSTANCE, "A forwarder's sink fails", faces("failingSinks", "SinkFails", Page.QUEUE)),
     TICK_FAILS(WARNING, INSTANCE, "A recurring message fails", faces("failingTicks", "TickFails", Page.SCHEDULED)),
     QUEUE_MOVING(WARNING, INSTANCE, "Work moves between queues", faces("movingQueues", "QueueMoving", Page.QUEUE)),
-    QUEUE_RENAMED(WARNING, INSTANCE, "A queue seems renamed", faces("renamedQueues", "LeftOver", Page.QUEUE)),
     QUEUE_LEFT(WARNING, INSTANCE, "A queue is left over", faces("leftQueues", "LeftOver", Page.LEFTOVERS)),
     BINDING_LEFT(WARNING, INSTANCE, "A binding is left over", faces("leftBindings", "LeftOver", Page.LEFTOVERS)),
     RISKY_SETUP(WARNING, INSTANCE, "A setup puts messages at risk", faces("riskySetups", "RiskySetup", Page.FLOW)),

@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param attempts how many attempts count so far
  * @param deaths how many attempts since the last failure never ended, perhaps because the message ended their process
  * @param reason a code, such as {@code handler-failed} or {@link #RETRY_AFTER}
- * @param detail one sentence
+ * @param detail one sentence, without the values of the message
  * @param exception the class of the exception; null if there was none
- * @param stack the shortened stack trace; null without an exception, or if another attempt follows
+ * @param stack the shortened stack trace, with those values; null without an exception. If another attempt follows, it
+ *     has at most the text of the exception
  * @param retryAfter the delay before the next attempt; null makes the message a dead letter
  * @param awaitsVersion whether another version of the application may be able to handle the message
  */

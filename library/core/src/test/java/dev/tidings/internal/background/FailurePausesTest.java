@@ -26,10 +26,10 @@ class FailurePausesTest {
     void the_log_gets_the_stack_of_each_failure_once() {
         for (int time = 1; time <= 2; time++) {
             var failure = new IllegalStateException("number " + time);
-            assertThat(setbacks.unknownStack(failure)).isEqualTo(time == 1 ? failure : null);
+            assertThat(setbacks.unknownStack(failure) != null).isEqualTo(time == 1);
         }
 
         var other = new IllegalStateException("thrown elsewhere");
-        assertThat(setbacks.unknownStack(other)).isSameAs(other);
+        assertThat(setbacks.unknownStack(other)).hasToString(other.toString());
     }
 }

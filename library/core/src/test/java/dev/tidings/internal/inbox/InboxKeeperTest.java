@@ -90,7 +90,7 @@ class InboxKeeperTest {
         }
 
         @Override
-        public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) {
+        public boolean add(Connection transaction, List<InboxKey> keys, Map<String, Note> notes) {
             throw new UnsupportedOperationException();
         }
 
@@ -105,7 +105,7 @@ class InboxKeeperTest {
         }
 
         @Override
-        public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) {
+        public List<Long> contentsOf(InboxKey key) {
             throw new UnsupportedOperationException();
         }
 

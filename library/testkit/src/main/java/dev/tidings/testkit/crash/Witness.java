@@ -139,16 +139,16 @@ final class Witness implements Wiring, SimulatedStore.Commits {
             }
 
             @Override
-            public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+            public boolean add(Connection transaction, List<InboxKey> keys, Map<String, Note> notes)
                     throws SQLException {
-                return sound.add(transaction, keys, marks);
+                return sound.add(transaction, keys, notes);
             }
 
             @Override
-            public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+            public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, Note> notes)
                     throws SQLException {
                 for (var each : keys) receipted.add(MessageIdentity.of(each));
-                sound.addReceipts(transaction, keys, marks);
+                sound.addReceipts(transaction, keys, notes);
             }
 
             @Override
@@ -162,8 +162,8 @@ final class Witness implements Wiring, SimulatedStore.Commits {
             }
 
             @Override
-            public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException {
-                return sound.knownFromAnotherTime(keys, tolerance);
+            public List<Long> contentsOf(InboxKey key) throws SQLException {
+                return sound.contentsOf(key);
             }
 
             @Override

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class InMemoryBroker implements BrokerFixture {
 
     private final Map<String, MemoryQueue> queues = new HashMap<>(); // guarded by this
+    final Map<String, String> owners = new HashMap<>(); // by queue; guarded by this
     private final Set<String> exchanges = new HashSet<>(); // guarded by this
     private final Set<Topology.Binding> bindings = new LinkedHashSet<>(); // guarded by this
     private final Set<MemoryClient> clients = new LinkedHashSet<>(); // guarded by this

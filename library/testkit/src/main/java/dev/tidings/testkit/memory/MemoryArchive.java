@@ -140,6 +140,15 @@ final class MemoryArchive implements ArchiveRecords {
     }
 
     @Override
+    public List<String> patternsBeside(Source source) {
+        return database.guarded(() -> readers.entrySet().stream()
+                .filter(each -> each.getKey().exchange().equals(source.exchange())
+                        && !each.getKey().equals(source))
+                .flatMap(each -> each.getValue().keySet().stream())
+                .toList());
+    }
+
+    @Override
     public Page list(Source source, Instant after, Instant until) {
         return database.guarded(() -> {
             var page = messages.subMap(after, false, until, true).values().stream()

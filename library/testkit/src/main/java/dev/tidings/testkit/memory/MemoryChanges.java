@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The decisions about renames and moves, and the moves of stored messages, in memory. Guarded by the database. */
 final class MemoryChanges implements ChangeRecords {
@@ -24,6 +25,7 @@ final class MemoryChanges implements ChangeRecords {
     private final MemoryUnhandled unhandled;
     private final MemoryInbox inbox;
     private final Pauses pauses;
+    private @Nullable String owner;
     private long revision;
     private String transport = "";
 
@@ -38,6 +40,14 @@ final class MemoryChanges implements ChangeRecords {
         this.unhandled = unhandled;
         this.inbox = inbox;
         this.pauses = pauses;
+    }
+
+    @Override
+    public @Nullable String claim(String application) {
+        return database.guarded(() -> {
+            if (owner == null) owner = application;
+            return owner.equals(application) ? null : owner;
+        });
     }
 
     @Override

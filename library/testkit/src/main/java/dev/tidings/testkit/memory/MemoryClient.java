@@ -330,6 +330,22 @@ final class MemoryClient implements Broker {
         }
 
         @Override
+        public String claim(String queue, String owner) {
+            synchronized (broker) {
+                requireUp();
+                return broker.owners.computeIfAbsent(queue, none -> owner);
+            }
+        }
+
+        @Override
+        public void disown(String queue, String owner) {
+            synchronized (broker) {
+                requireUp();
+                broker.owners.remove(queue, owner);
+            }
+        }
+
+        @Override
         public boolean movesBacklog() {
             return false;
         }

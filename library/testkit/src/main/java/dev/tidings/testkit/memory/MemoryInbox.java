@@ -32,7 +32,7 @@ final class MemoryInbox implements Inbox {
     private Instant forgottenBefore = Instant.MIN;
 
     /** The copy that took effect, and when it did. */
-    record Entry(InboxKey key, Instant at) {}
+    record Entry(InboxKey key, Instant at, Note note) {}
 
     MemoryInbox(MemoryDatabase database, MemoryUnhandled unhandled, Map<MessageIdentity, Entry> handled) {
         this.database = database;
@@ -62,7 +62,7 @@ final class MemoryInbox implements Inbox {
     }
 
     @Override
-    public boolean add(Connection connection, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
+    public boolean add(Connection connection, List<InboxKey> keys, Map<String, Note> notes) throws SQLException {
         // Sorted, so that two transactions with the same messages never wait for each other.
         var ordered = keys.stream()
                 .sorted(comparing(InboxKey::consumer)
@@ -72,15 +72,16 @@ final class MemoryInbox implements Inbox {
         return MemoryConnection.write(database, connection, transaction -> {
             boolean allNew = true;
             for (var key : ordered) {
-                allNew &= add(transaction, key);
-                var mark = marks.get(key.id());
+                var note = Note.of(key, notes);
+                allNew &= add(transaction, key, note);
+                var mark = note.mark();
                 if (mark != null) transaction.add(() -> marked.putIfAbsent(key, mark));
             }
             return allNew;
         });
     }
 
-    private boolean add(MemoryTransaction transaction, InboxKey key) throws SQLException {
+    private boolean add(MemoryTransaction transaction, InboxKey key, Note note) throws SQLException {
         var identity = MessageIdentity.of(key);
         var other = uncommitted.get(identity);
         while (other != null && other != transaction) {
@@ -93,7 +94,7 @@ final class MemoryInbox implements Inbox {
             @Override
             public void commit() {
                 uncommitted.remove(identity);
-                handled.put(identity, new Entry(key, database.now()));
+                handled.put(identity, new Entry(key, database.now(), note));
             }
 
             @Override
@@ -122,18 +123,12 @@ final class MemoryInbox implements Inbox {
     }
 
     @Override
-    public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) {
-        return database.guarded(() -> keys.stream()
-                .filter(key -> {
-                    var known = handled.get(MessageIdentity.of(key));
-                    return known != null
-                            && hasTime(known.key())
-                            && Duration.between(known.key().time(), key.time())
-                                            .abs()
-                                            .compareTo(tolerance)
-                                    > 0;
-                })
-                .toList());
+    public List<Long> contentsOf(InboxKey key) {
+        return database.guarded(() -> {
+            var known = handled.get(MessageIdentity.of(key));
+            var content = known == null ? null : known.note().content();
+            return content == null ? List.<Long>of() : List.of(content);
+        });
     }
 
     /** Lets the inbox forget without regard to a queue that is gone. */
@@ -159,9 +154,11 @@ final class MemoryInbox implements Inbox {
             // For a message without a time, the time of its handling counts.
             var untold = now.minus(retention);
             handled.values()
-                    .removeIf(each -> hasTime(each.key())
-                            ? each.key().time().isBefore(forgottenBefore)
-                            : each.at().isBefore(untold));
+                    .removeIf(each -> each.note().isUntimed()
+                            ? each.at().plus(Note.UNTIMED_LASTS).isBefore(untold)
+                            : hasTime(each.key())
+                                    ? each.key().time().isBefore(forgottenBefore)
+                                    : each.at().isBefore(untold));
             marked.keySet().removeIf(key -> !handled.containsKey(MessageIdentity.of(key)));
         } finally {
             database.unlock();

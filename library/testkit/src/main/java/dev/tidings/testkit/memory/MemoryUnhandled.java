@@ -148,6 +148,12 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
         }
     }
 
+    @Override
+    public @Nullable UnhandledMessage find(InboxKey key) {
+        return database.guarded(
+                () -> isWaiting(key) ? requireNonNull(rows.get(ids.get(MessageIdentity.of(key)))).message : null);
+    }
+
     private boolean freeId(UnhandledMessage corrected) {
         var key = corrected.key();
         if (key == null || !isWaiting(key)) return false;

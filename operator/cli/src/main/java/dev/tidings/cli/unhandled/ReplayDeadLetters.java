@@ -7,7 +7,7 @@ import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
-import dev.tidings.internal.text.SavedText;
+import dev.tidings.json.internal.JsonBytes;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.failed.BodyText;
@@ -106,7 +106,8 @@ final class ReplayDeadLetters implements Callable<Integer> {
     private String body(Path file) {
         try {
             if (Files.size(file) > LARGEST_BODY) throw store.wrong("--body: " + file + " is larger than any message.");
-            var text = SavedText.of(Files.readAllBytes(file));
+            var text = JsonBytes.textOf(Files.readAllBytes(file));
+            if (text.isBlank()) throw store.wrong("--body: " + file + " is empty.");
             var fault = JsonText.fault(text);
             if (fault != null) throw store.wrong("--body: " + file + " is not JSON, " + fault);
             return text;

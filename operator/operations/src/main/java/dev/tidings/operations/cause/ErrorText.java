@@ -58,6 +58,7 @@ final class ErrorText {
                 at++;
                 continue;
             }
+            if (text.startsWith(VALUE, at)) tokens.add(VALUE); // the service has hidden a value
             int end = Character.isLetter(text.charAt(at)) ? at : endOfQuotedValue(text, at);
             if (end > at && (tokens.isEmpty() || !BEFORE_NAME.contains(tokens.getLast()))) tokens.add(VALUE);
             else if (text.startsWith("://", at)) {
@@ -110,6 +111,7 @@ final class ErrorText {
     }
 
     private static boolean isValue(String token) {
+        if (token.equals(VALUE)) return true;
         if (token.startsWith("$.")) return false; // the path of a field
         for (int i = 0; i < token.length(); i++)
             if (Character.isDigit(token.charAt(i)) || token.charAt(i) == '@') return true;

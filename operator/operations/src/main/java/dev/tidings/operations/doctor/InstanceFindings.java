@@ -95,7 +95,6 @@ final class InstanceFindings {
                                 + " the next tick is due.");
             case QUEUE_MOVING ->
                 new Words(!trouble.name().isEmpty(), "it waits until its work has moved", withOwnCommand(trouble));
-            case QUEUE_RENAMED -> new Words(true, "it seems to replace another queue", withOwnCommand(trouble));
             case QUEUE_LEFT -> new Words(true, "it is left over, and holds messages", withOwnCommand(trouble));
             case BINDING_LEFT -> new Words(true, "it has a binding without a handler", withOwnCommand(trouble));
             case HEALING_REFUSED -> new Words(false, "the broker does not let it heal lost messages", trouble.reason());

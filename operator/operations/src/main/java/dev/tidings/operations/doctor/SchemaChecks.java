@@ -72,7 +72,6 @@ final class SchemaChecks {
                     SINK_FAILS,
                     TICK_FAILS,
                     QUEUE_MOVING,
-                    QUEUE_RENAMED,
                     QUEUE_LEFT,
                     BINDING_LEFT,
                     RISKY_SETUP,

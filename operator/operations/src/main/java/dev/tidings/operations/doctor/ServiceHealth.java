@@ -26,7 +26,6 @@ final class ServiceHealth implements Check {
             TroubleKind.TICK_FAILS,
             TroubleKind.QUEUE_SHARED,
             TroubleKind.QUEUE_MOVING,
-            TroubleKind.QUEUE_RENAMED,
             TroubleKind.QUEUE_LEFT,
             TroubleKind.BINDING_LEFT,
             TroubleKind.RISKY_SETUP);

@@ -1,18 +1,16 @@
 package dev.tidings.operations.failed;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.codec.CodedBody;
-import dev.tidings.internal.text.SavedText;
+import dev.tidings.json.internal.JsonBytes;
 import dev.tidings.operations.text.ControlCharacters;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BodyText {
 
-    private static final Pattern CHARSET = Pattern.compile("(?i); *charset=([^;]*)");
     private static final Set<String> PLAIN = Set.of("", "identity", "utf-8", "utf8");
 
     private BodyText() {}
@@ -36,7 +33,7 @@ public final class BodyText {
             var exact = utf8(body);
             if (exact != null && exact.indexOf('\0') < 0) return exact;
             // Many binary bodies are valid UTF-16, too.
-            var converted = SavedText.decoded(body);
+            var converted = JsonBytes.textOf(body);
             return converted.stripLeading().startsWith("{") ? converted : exact;
         } catch (CharacterCodingException | IllegalArgumentException e) {
             return utf8(body);
@@ -70,14 +67,10 @@ public final class BodyText {
 
     /** @throws IllegalArgumentException if Java does not know the declared charset */
     static Charset charsetOf(MessageProperties properties) {
-        var declared = CHARSET.matcher(properties.contentType() == null ? "" : properties.contentType());
-        if (!declared.find()) return UTF_8;
-        var name = declared.group(1).replace("\"", "").strip();
         try {
-            var charset = Charset.forName(name);
-            return charset.equals(US_ASCII) ? UTF_8 : charset;
+            return JsonBytes.charsetOf(properties.contentType());
         } catch (IllegalArgumentException e) {
-            throw unsupported("charset " + name);
+            throw unsupported("charset " + e.getMessage());
         }
     }
 

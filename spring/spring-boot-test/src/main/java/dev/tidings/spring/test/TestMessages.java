@@ -66,7 +66,7 @@ public final class TestMessages {
         OpenTransaction.refuse("deliver()");
         var addressed = data instanceof Command<?> ? withReturnAddress(options) : options;
         if (tables != null && PersonalComponent.isIn(data.getClass())) return deliverThroughOutbox(data, addressed);
-        return broker.asAnotherService(() -> tidings.publisher().publish(data, addressed));
+        return broker.asAnotherService(() -> tidings.immediatePublisher().publish(data, addressed));
     }
 
     /** Delivers an object of an {@link EventClass}, as {@link #deliver(Record)} does. */

@@ -172,6 +172,7 @@ class ContextTest {
                         "service_dropped",
                         "service_instance",
                         "service_link",
+                        "service_owner",
                         "service_publication",
                         "service_queue",
                         "service_revision",

@@ -1,6 +1,7 @@
 package dev.tidings.json.internal.values;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.internal.personal.UnreadValues;
 import dev.tidings.spi.PersonalCipher;
 import dev.tidings.spi.PersonalComponent;
 import java.lang.reflect.RecordComponent;
@@ -160,6 +161,7 @@ public final class PersonalValues extends NopAnnotationIntrospector {
         }
 
         private @Nullable Object erased(DeserializationContext context) {
+            UnreadValues.readAsErased();
             return erased != null ? erased : getNullValue(context);
         }
     }

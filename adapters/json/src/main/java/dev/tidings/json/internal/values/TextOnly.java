@@ -1,6 +1,7 @@
 package dev.tidings.json.internal.values;
 
 import dev.tidings.Personal;
+import dev.tidings.internal.personal.UnreadValues;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
@@ -22,6 +23,8 @@ final class TextOnly extends StdScalarDeserializer<String> {
         if (parser.currentToken() != JsonToken.VALUE_STRING)
             context.reportWrongTokenException(this, JsonToken.VALUE_STRING, "a text is a JSON string");
         var text = parser.getString();
-        return MarkedTexts.isEncrypted(text) ? Personal.ERASED : MarkedTexts.read(text);
+        if (!MarkedTexts.isEncrypted(text)) return MarkedTexts.read(text);
+        UnreadValues.readAsErased();
+        return Personal.ERASED;
     }
 }

@@ -14,6 +14,7 @@ import dev.tidings.kafka.internal.cluster.Cluster;
 import dev.tidings.kafka.internal.cluster.Lags;
 import dev.tidings.kafka.internal.cluster.Supervisor;
 import dev.tidings.kafka.internal.registry.Registry;
+import dev.tidings.kafka.internal.registry.StoredForm;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.Topology.Binding;
 import java.time.Instant;
@@ -80,6 +81,33 @@ public final class KafkaQueueAdmin implements QueueAdmin {
         } catch (KafkaException e) {
             throw failure("read the group " + queue, "Read on the group " + queue, e);
         }
+    }
+
+    @Override
+    public String claim(String queue, String owner) {
+        try {
+            refresh();
+            var recorded = cluster.registryLog().get(StoredForm.OWNERS, queue);
+            if (recorded != null && !recorded.isEmpty()) return recorded;
+            cluster.registryLog().put(StoredForm.OWNERS, Map.of(queue, owner));
+            return owner;
+        } catch (KafkaException e) {
+            throw failure("record the owner of the queue " + queue, "Read on the group " + queue, e);
+        }
+    }
+
+    @Override
+    public void disown(String queue, String owner) {
+        try {
+            cluster.registryLog().put(StoredForm.OWNERS, Map.of(queue, ""));
+        } catch (KafkaException e) {
+            throw failure("change the owner of the queue " + queue, "Read on the group " + queue, e);
+        }
+    }
+
+    @Override
+    public void requireLossless() {
+        cluster.compaction().requireMeant();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.tidings.kafka.internal.cluster;
 
+import dev.tidings.ConfigurationException;
 import dev.tidings.Trouble;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.kafka.KafkaBroker;
@@ -19,17 +20,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the compacted topics of queues, unless their service says that this is meant. The registry lists those
+ * Refuses the compacted topics of queues at the start, and reports them later, unless their service says that this is meant. The registry lists those
  * topics for the doctor. Thread-safe.
  */
 public final class Compaction {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
+
+    private static final String REMEDY =
+            "Set cleanup.policy=delete. If the latest record of each key is enough, list the"
+                    + " topic in tidings.broker.kafka.compacted-topics, or in KafkaBroker.Builder.compactedTopics.";
 
     private final Cluster cluster;
     private final Set<String> meant = new ConcurrentSkipListSet<>();
     private final Set<String> ownQueues = ConcurrentHashMap.newKeySet();
     private final Set<String> found = ConcurrentHashMap.newKeySet();
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private volatile List<Trouble> unmeant = List.of();
     private volatile Topology checked = Topology.empty();
 
     Compaction(Cluster cluster) {
@@ -45,7 +51,6 @@ public final class Compaction {
         return meant.contains(topic) || found.contains(topic);
     }
 
-    /** Also warns in the log of a service whose health nobody reads. */
     void record(Topology topology) {
         var wanted = List.copyOf(meant);
         for (var queue : topology.queues()) {
@@ -63,7 +68,10 @@ public final class Compaction {
                 .distinct()
                 .toList();
         var settings = TopicSettings.read(cluster.admin(), bound);
-        for (var queue : ownQueues) troubleOf(queue, settings).ifPresent(this::warn);
+        unmeant = ownQueues.stream()
+                .sorted()
+                .flatMap(queue -> troubleOf(queue, settings).stream())
+                .toList();
         var unknown = settings.values().stream()
                 .filter(each -> each.values().isEmpty())
                 .map(each -> each.topic().name())
@@ -91,13 +99,16 @@ public final class Compaction {
                 queue, 1, subject + " compacted, so Kafka may drop an unread record when its key gets a newer one"));
     }
 
+    /** @throws ConfigurationException if a declared queue has such a topic */
+    public void requireMeant() {
+        for (var each : unmeant)
+            throw new ConfigurationException(
+                    "The queue " + each.name() + " would miss events: " + each.reason() + ". " + REMEDY);
+    }
+
     /** Logs a trouble of this service's queue once. */
     void warn(Trouble trouble) {
         if (ownQueues.contains(trouble.name()) && logged.add(trouble.name() + " " + trouble.reason()))
-            log.warn(
-                    "a queue can miss events, queue={}: {}. Set cleanup.policy=delete. If the latest record of each key is enough,"
-                            + " list the topic in tidings.broker.kafka.compacted-topics, or in KafkaBroker.Builder.compactedTopics",
-                    trouble.name(),
-                    trouble.reason());
+            log.warn("a queue can miss events, queue={}: {}. {}", trouble.name(), trouble.reason(), REMEDY);
     }
 }

@@ -1,20 +1,17 @@
 package dev.tidings.kafka.internal.cluster;
 
-import dev.tidings.Trouble;
+import dev.tidings.ConfigurationException;
 import dev.tidings.internal.broker.DeclaredTypes;
-import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Topic;
 import dev.tidings.kafka.internal.records.Keys;
 import dev.tidings.kafka.internal.registry.StoredForm;
 import dev.tidings.kafka.internal.registry.StoredForm.KeyType;
 import dev.tidings.spi.MessageTypes;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The type of the keys of each topic. One message type declares it, and all others follow, also those of other services
  * and waiting messages. It outlasts its declaration, so a rollback moves no key. Declarations that
- * contradict each other each apply to their own messages, and are reported. Thread-safe.
+ * contradict each other fail the start. Thread-safe.
  */
 public final class KeyTypes implements DeclaredTypes {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
@@ -34,9 +31,6 @@ public final class KeyTypes implements DeclaredTypes {
     private final Cluster cluster;
     private final Map<String, String> declared = new ConcurrentHashMap<>();
     private final Set<String> recordedOnce = ConcurrentHashMap.newKeySet();
-
-    /** By topic, for the topics on which the classes of this service disagree. */
-    private final Map<String, String> mixed = new ConcurrentHashMap<>();
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
@@ -54,24 +48,25 @@ public final class KeyTypes implements DeclaredTypes {
                 var otherClass = classes.put(topic, each.javaClass().getName());
                 var other = declared.put(topic, type);
                 if (other != null && !other.equals(type))
-                    mixed.putIfAbsent(
+                    throw refusal(
                             topic,
                             otherClass + " has " + Keys.TYPE + "=" + other + ", but "
                                     + each.javaClass().getName() + " has " + type);
             }
         }
-        declared.keySet().removeAll(mixed.keySet());
-        mixed.forEach(this::warn);
     }
 
     @Override
-    public List<Trouble> contradictions() {
-        var all = new TreeMap<>(mixed);
-        declared.keySet().forEach(topic -> all.compute(topic, (name, none) -> withOtherService(name)));
-        var troubles = new ArrayList<Trouble>();
-        all.forEach((topic, text) -> troubles.add(TroubleKind.RISKY_SETUP.at(topic, 1, text + CONSEQUENCE)));
+    public void requireAgreed() {
+        for (var topic : new TreeSet<>(declared.keySet())) {
+            var contradiction = withOtherService(topic);
+            if (contradiction != null) throw refusal(topic, contradiction);
+        }
+    }
 
-        return troubles;
+    private static ConfigurationException refusal(String topic, String contradiction) {
+        return new ConfigurationException(
+                "The topic " + topic + " has two types of keys: " + contradiction + CONSEQUENCE);
     }
 
     private @Nullable String withOtherService(String topic) {
@@ -107,7 +102,6 @@ public final class KeyTypes implements DeclaredTypes {
     /** Returns null if each message has its own type of key. */
     @Nullable
     String of(Topic topic) {
-        if (mixed.containsKey(topic.name())) return null;
         var own = declared.get(topic.name());
         var recorded = recorded(topic.name());
         if (recorded == null) return own;

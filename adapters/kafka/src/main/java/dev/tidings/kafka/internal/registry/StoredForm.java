@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * keys TOPIC                                  the type of its keys, the service that may change it, and the time of the change
  * home TOPIC TOPIC-ID                         the id of its cluster, and that of the shared topic if one is used
  * queue QUEUE
+ * owner QUEUE                                 the application that owns it
  * binding TOPIC QUEUE PATTERN
  * start QUEUE TOPIC                           TOPIC-ID, and the first offset of each partition
  * offset QUEUE TOPIC PARTITION                TOPIC-ID, a copy of the committed offset, its time, and "last" or "open"
@@ -98,6 +99,7 @@ public final class StoredForm {
     static final Section<TopicId, Integer> SIZES = new Section<>("topic", TOPIC_ID, COUNT);
     public static final Section<TopicId, Mark> FOREIGN = new Section<>("foreign", TOPIC_ID, MARK);
     static final Section<String, Mark> QUEUES = new Section<>("queue", TEXT, MARK);
+    public static final Section<String, String> OWNERS = new Section<>("owner", TEXT, TEXT);
     static final Section<String, String> ORIGINALS = new Section<>("original", TEXT, TEXT);
 
     public static final Section<String, List<String>> COMPACTED = new Section<>(
@@ -166,7 +168,7 @@ public final class StoredForm {
             gap -> List.of(gap.partition().topic(), gap.partition().partition(), gap.offset()));
 
     private static final Set<String> ABOUT_A_QUEUE =
-            Set.of("queue", "start", "offset", "unbound", "lost", "mirrored", "compacted");
+            Set.of("queue", "owner", "start", "offset", "unbound", "lost", "mirrored", "compacted");
 
     private StoredForm() {}
 

@@ -1,9 +1,8 @@
 package dev.tidings.kafka.internal.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tidings.Trouble;
-import dev.tidings.kafka.Logged;
 import dev.tidings.kafka.OperatedQueue;
 import dev.tidings.kafka.SharedKafka;
 import dev.tidings.testkit.contract.broker.BrokerSteps;
@@ -25,7 +24,9 @@ class CompactionTest {
                     null,
                     "its topic " + it.topic
                             + " is compacted, so Kafka may drop an unread record when its key gets a newer one"));
-            assertThat(Logged.during(it::restart)).containsOnlyOnce("a queue can miss events, queue=" + it.queue);
+            it.restart();
+            assertThatThrownBy(it.broker.admin().queues()::requireLossless)
+                    .hasMessageContaining(it.queue + " would miss events");
 
             it.broker.close();
             it.broker = SharedKafka.builder()
@@ -34,6 +35,7 @@ class CompactionTest {
                     .build();
             it.broker.start();
             BrokerSteps.declared(it.broker, it.topology);
+            it.broker.admin().queues().requireLossless();
             it.consume();
             it.awaitTroubles();
         }

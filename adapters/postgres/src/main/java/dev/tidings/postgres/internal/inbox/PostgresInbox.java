@@ -1,5 +1,6 @@
 package dev.tidings.postgres.internal.inbox;
 
+import dev.tidings.Message;
 import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.InboxKey;
@@ -14,6 +15,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,25 +41,22 @@ public final class PostgresInbox implements Inbox {
             "select {schema}.inbox_lookup_all(?::text[], ?::text[], ?::text[], ?::timestamptz[], ?::text[], ?::boolean[])";
 
     /** If another transaction is inserting the same key, this waits for its end. */
-    private static final String ADD = "insert into {schema}.inbox (consumer, source, id, time) values (?, ?, ?, ?)";
+    private static final String ADD =
+            "insert into {schema}.inbox (consumer, source, id, time, run, content) values (?, ?, ?, ?, ?, ?)";
 
-    /** Inserts in the order of the key. In different orders, two transactions with the same messages would deadlock. */
+    /**
+     * Inserts in the order of the key. In different orders, two transactions with the same messages would deadlock. A row at
+     * the epoch is deleted by {@code handled_at}, so a later value makes it last.
+     */
     private static final String ADD_ALL = """
-        insert into {schema}.inbox (consumer, source, id, time)
-        select k.consumer, k.source, k.id, k.time
-          from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[]) k(consumer, source, id, time)
-         order by k.consumer, k.source, k.id, k.time""";
+        insert into {schema}.inbox (consumer, source, id, time, run, content, handled_at)
+        select consumer, source, id, time, run, content, clock_timestamp() + days * interval '1 day'
+          from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[], ?::text[], ?::bigint[], ?::bigint[])
+               k(consumer, source, id, time, run, content, days)
+         order by 1, 2, 3, 4""";
 
-    private static final String ADD_MARKED = """
-        insert into {schema}.inbox (consumer, source, id, time, run)
-        select * from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[], ?::text[]) order by 1, 2, 3, 4""";
-
-    /** A row at the epoch stands for all copies, and says nothing about their times. */
-    private static final String FROM_ANOTHER_TIME = """
-        select k.position
-          from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[]) with ordinality k(consumer, source, id, time, position)
-         where (select max(abs(extract(epoch from i.time - k.time))) from {schema}.inbox i
-                 where (i.consumer, i.source, i.id) = (k.consumer, k.source, k.id) and i.time <> 'epoch') > ?""";
+    private static final String CONTENTS =
+            "select content from {schema}.inbox where consumer = ? and source = ? and id = ? and content is not null";
 
     /** The expressions are those of the index {@code inbox_run}. */
     private static final String MARKED = """
@@ -78,8 +77,6 @@ public final class PostgresInbox implements Inbox {
     private final String lookForAll;
     private final String add;
     private final String addAll;
-    private final String addMarked;
-    private final String fromAnotherTime;
 
     public PostgresInbox(Database database, Schema schema, boolean changesPartitions) {
         this.database = database;
@@ -89,8 +86,6 @@ public final class PostgresInbox implements Inbox {
         this.lookForAll = schema.in(LOOK_FOR_ALL);
         this.add = schema.in(ADD);
         this.addAll = schema.in(ADD_ALL);
-        this.addMarked = schema.in(ADD_MARKED);
-        this.fromAnotherTime = schema.in(FROM_ANOTHER_TIME);
     }
 
     @Override
@@ -126,17 +121,14 @@ public final class PostgresInbox implements Inbox {
     }
 
     @Override
-    public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException {
-        return database.call(connection -> {
-            try (var statement = connection.prepareStatement(fromAnotherTime)) {
-                statement.setLong(bindAll(statement, 0, keys) + 1, tolerance.toSeconds());
-                var found = new ArrayList<InboxKey>();
-                try (var rows = statement.executeQuery()) {
-                    while (rows.next()) found.add(keys.get(rows.getInt(1) - 1));
-                }
-                return found;
-            }
-        });
+    public List<Long> contentsOf(InboxKey key) throws SQLException {
+        return Statements.rows(
+                database,
+                schema.in(CONTENTS),
+                row -> row.getLong(1),
+                key.consumer(),
+                key.source().toString(),
+                key.id());
     }
 
     private static void bind(PreparedStatement statement, Sought message) throws SQLException {
@@ -154,30 +146,23 @@ public final class PostgresInbox implements Inbox {
     }
 
     @Override
-    public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) throws SQLException {
-        return add(transaction, keys, marks, "");
+    public boolean add(Connection transaction, List<InboxKey> keys, Map<String, Note> notes) throws SQLException {
+        return add(transaction, keys, notes, "");
     }
 
     @Override
-    public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
-            throws SQLException {
-        add(transaction, keys, marks, UNLESS_KNOWN);
+    public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, Note> notes) throws SQLException {
+        add(transaction, keys, notes, UNLESS_KNOWN);
     }
 
-    private boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks, String ifHeld)
+    private boolean add(Connection transaction, List<InboxKey> keys, Map<String, Note> notes, String ifHeld)
             throws SQLException {
         var rows = new ArrayList<InboxKey>(keys.size());
         for (var key : keys) rows.addAll(InboxRows.of(key));
-        boolean isOne = rows.size() == 1 && marks.isEmpty();
-        var insert = isOne ? add : marks.isEmpty() ? addAll : addMarked;
-        HeldWrites.Binding binding = (statement, before) -> {
-            if (isOne) return bindOne(statement, before, rows.getFirst());
-            int i = bindAll(statement, before, rows);
-            if (!marks.isEmpty())
-                statement.setArray(
-                        ++i, SqlArrays.of(statement.getConnection(), "text", rows, key -> marks.get(key.id())));
-            return i;
-        };
+        var insert = rows.size() == 1 ? add : addAll;
+        HeldWrites.Binding binding = (statement, before) -> rows.size() == 1
+                ? bindNote(statement, bindOne(statement, before, rows.getFirst()), Note.of(rows.getFirst(), notes))
+                : bindNotes(statement, bindAll(statement, before, rows), rows, notes);
         var held = HeldWrites.of(transaction);
         if (held != null) {
             held.add(insert + ifHeld, binding, () -> "the inbox refused a statement");
@@ -227,6 +212,32 @@ public final class PostgresInbox implements Inbox {
         statement.setString(++i, key.id());
         SqlTimes.setTime(statement, ++i, key.time());
         return i;
+    }
+
+    private static int bindNote(PreparedStatement statement, int before, Note note) throws SQLException {
+        statement.setString(before + 1, note.mark());
+        statement.setObject(before + 2, note.content(), Types.BIGINT);
+        return before + 2;
+    }
+
+    private static int bindNotes(PreparedStatement statement, int before, List<InboxKey> rows, Map<String, Note> notes)
+            throws SQLException {
+        var connection = statement.getConnection();
+        int i = before;
+        statement.setArray(
+                ++i,
+                SqlArrays.of(
+                        connection, "text", rows, row -> Note.of(row, notes).mark()));
+        statement.setArray(
+                ++i,
+                SqlArrays.of(
+                        connection, "int8", rows, row -> Note.of(row, notes).content()));
+        statement.setArray(++i, SqlArrays.of(connection, "int8", rows, row -> furtherDaysOf(row, Note.of(row, notes))));
+        return i;
+    }
+
+    private static long furtherDaysOf(InboxKey row, Note note) {
+        return note.isUntimed() && row.time().equals(Message.UNKNOWN_TIME) ? Note.UNTIMED_LASTS.toDays() : 0;
     }
 
     private static int bindAll(PreparedStatement statement, int before, List<InboxKey> keys) throws SQLException {

@@ -216,7 +216,7 @@ public final class PostgresReturns implements Returns {
         }
     }
 
-    private static UnhandledMessage message(ResultSet row) throws SQLException {
+    static UnhandledMessage message(ResultSet row) throws SQLException {
         var incoming = new IncomingMessage(
                 row.getString("queue"),
                 row.getString("exchange"),

@@ -3,12 +3,14 @@ package dev.tidings.postgres.internal.inbox;
 import dev.tidings.internal.store.Claimed;
 import dev.tidings.internal.store.FollowerRecords;
 import dev.tidings.internal.store.FollowerRecords.Follower;
+import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.store.UnhandledMessage;
 import dev.tidings.internal.store.UnhandledMessages;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sequences;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
+import dev.tidings.postgres.internal.jdbc.Statements;
 import dev.tidings.postgres.internal.jdbc.StoredProperties;
 import dev.tidings.postgres.internal.jdbc.StoredText;
 import dev.tidings.spi.store.Failure;
@@ -67,6 +69,9 @@ public final class PostgresUnhandled implements UnhandledMessages {
         freed as (update {schema}.unhandled set source = null, message_id = null, time = null, blocks = false
                    where id = (select id from letter where not goes))
         select from letter""";
+
+    private static final String FIND =
+            "select * from {schema}.unhandled where queue = ? and source = ? and message_id = ?";
 
     private static final String LOCK_ALL = "select {schema}.lock_subject(?, s) from unnest(?::text[]) s";
     private static final String AFTER_FETCH = "select {schema}.unhandled_fetched(?, ?)";
@@ -191,6 +196,18 @@ public final class PostgresUnhandled implements UnhandledMessages {
     @Override
     public boolean freeIdFor(UnhandledMessage corrected) throws SQLException {
         return database.call(connection -> freeId(connection, corrected));
+    }
+
+    @Override
+    public @Nullable UnhandledMessage find(InboxKey key) throws SQLException {
+        var found = Statements.rows(
+                database,
+                schema.in(FIND),
+                PostgresReturns::message,
+                key.consumer(),
+                key.source().toString(),
+                key.id());
+        return found.isEmpty() ? null : found.getFirst();
     }
 
     private boolean freeId(Connection connection, UnhandledMessage corrected) throws SQLException {

@@ -42,6 +42,9 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
           from pg_class c, {schema}.archive_state s where c.oid = '{schema}.archive'::regclass and s.singleton""";
 
     private static final String VACUUM = "vacuum (skip_locked) {schema}.archive";
+    private static final String PATTERNS_BESIDE =
+            "select distinct pattern from {schema}.archive_reader where exchange = ? and queue <> ?";
+
     private static final String NOTE = "select * from {schema}.archive_note(?, ?, ?, ?::timestamptz[])";
     private static final String LIST = "select * from {schema}.archive_list(?, ?, ?::timestamptz, ?::timestamptz, ?)";
 
@@ -104,6 +107,11 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
                 texts(reached.keySet(), pattern -> pattern),
                 texts(reached.values(), SqlArrays::time))) before.put(each.getKey(), each.getValue());
         return before;
+    }
+
+    @Override
+    public List<String> patternsBeside(Source source) {
+        return rows(PATTERNS_BESIDE, row -> row.getString(1), source.exchange(), source.queue());
     }
 
     @Override

@@ -33,6 +33,18 @@ record PostgresQueueAdmin(Database database, BrokerStatements statements, Broker
         delete from {schema}.binding b using {schema}.queue q
          where b.exchange = ? and b.pattern = ? and q.name = ? and b.queue = q.id returning true""";
 
+    /** The record is a binding to no queue, so it needs neither a newer schema nor further rights. */
+    private static final String CLAIM = """
+        with recorded as (select pattern from {schema}.binding where exchange = 'tidings.owner.' || ?),
+        added as (insert into {schema}.binding (exchange, pattern, queue)
+                  select 'tidings.owner.' || ?, ?, 0 where not exists (select from recorded) returning pattern)
+        select * from recorded union all select * from added""";
+
+    private static final String LOCK_OWNERS = "select pg_advisory_xact_lock(hashtext('tidings owners {schema}'))";
+
+    private static final String DISOWN =
+            "delete from {schema}.binding where exchange = 'tidings.owner.' || ? and pattern = ? returning true";
+
     /** No consumer can subscribe while this lock is held. */
     private static final String LOCK_CONSUMERS = "select {schema}.hold_lock(-id) from {schema}.queue where name = ?";
 
@@ -55,6 +67,29 @@ record PostgresQueueAdmin(Database database, BrokerStatements statements, Broker
     private @Nullable QueueDepth depthOf(Connection connection, String queue) throws SQLException {
         var depths = statements.depths(connection, List.of(queue));
         return depths.isEmpty() ? null : depths.getFirst().counts();
+    }
+
+    @Override
+    public String claim(String queue, String owner) {
+        try {
+            return database.transact(connection -> {
+                statements.query(connection, LOCK_OWNERS, row -> true);
+                return statements
+                        .query(connection, CLAIM, row -> row.getString(1), queue, queue, owner)
+                        .getFirst();
+            });
+        } catch (SQLException e) {
+            throw failure("record the owner of the queue " + queue, e);
+        }
+    }
+
+    @Override
+    public void disown(String queue, String owner) {
+        try {
+            database.transact(connection -> statements.query(connection, DISOWN, row -> true, queue, owner));
+        } catch (SQLException e) {
+            throw failure("change the owner of the queue " + queue, e);
+        }
     }
 
     @Override

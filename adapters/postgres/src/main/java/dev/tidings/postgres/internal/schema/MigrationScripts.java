@@ -53,7 +53,8 @@ public final class MigrationScripts {
             "V34__links.sql",
             "V35__followers.sql",
             "V36__starts.sql",
-            "V37__healing.sql");
+            "V37__healing.sql",
+            "V38__owners_and_contents.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

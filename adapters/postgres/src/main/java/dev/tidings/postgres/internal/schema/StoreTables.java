@@ -52,6 +52,7 @@ public final class StoreTables {
             "service_revision",
             "service_declaration",
             "service_link",
+            "service_owner",
             "service_dropped",
             PostgresBrokerNotes.TABLE,
             "archive",

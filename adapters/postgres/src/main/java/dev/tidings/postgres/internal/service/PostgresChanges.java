@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -25,9 +26,13 @@ import tools.jackson.databind.node.JsonNodeFactory;
 public final class PostgresChanges implements ChangeRecords {
     /** A service runs without rights on these tables. */
     public static final List<String> TABLES =
-            List.of("service_revision", "service_declaration", "service_link", "service_dropped");
+            List.of("service_revision", "service_declaration", "service_link", "service_dropped", "service_owner");
 
     private static final String LOCK_NOT_AVAILABLE = "55P03";
+
+    private static final String CLAIM = """
+        insert into {schema}.service_owner as o (names) values (array[?::text])
+            on conflict (singleton) do update set names = o.names returning names""";
 
     private static final String READ = "select {schema}.service_past(?)";
     private static final String WRITE = "select {schema}.service_decide(?, ?::jsonb)";
@@ -54,6 +59,13 @@ public final class PostgresChanges implements ChangeRecords {
     public PostgresChanges(Database database, Schema schema) {
         this.database = database;
         this.schema = schema;
+    }
+
+    @Override
+    public @Nullable String claim(String application) {
+        var owners = ask(CLAIM, row -> List.of((String[]) row.getArray(1).getArray()), application)
+                .getFirst();
+        return owners.contains(application) ? null : owners.getFirst();
     }
 
     @Override

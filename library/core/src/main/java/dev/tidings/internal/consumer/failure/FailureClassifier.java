@@ -59,29 +59,20 @@ public final class FailureClassifier {
     private final NewCauses causes = new NewCauses();
     private final RetryPolicy policy;
     private final boolean comesBack;
-    private final boolean logsFrames;
     private final RepeatedFailures repeated;
     private final SuspectedOutages outages;
     private final Stopping stopping;
     private final Environment environment;
 
-    /** The place of a failed message. Without the store, all attempts follow at once. */
-    public enum Destination {
-        STORE,
-        DEAD_LETTER_QUEUE,
-        /** For a broadcast, which logs the stack of each failure itself. */
-        LOG
-    }
-
+    /** @param comesBack whether the store keeps failed messages. Otherwise all attempts follow at once */
     public FailureClassifier(
             RetryPolicy policy,
-            Destination destination,
+            boolean comesBack,
             RepeatedFailures repeated,
             Stopping stopping,
             Environment environment) {
         this.policy = policy;
-        this.comesBack = destination == Destination.STORE;
-        this.logsFrames = destination != Destination.LOG;
+        this.comesBack = comesBack;
         this.repeated = repeated;
         this.outages = new SuspectedOutages(environment);
         this.stopping = stopping;
@@ -197,7 +188,7 @@ public final class FailureClassifier {
     }
 
     private void logIfNew(Attempt attempt, Throwable failure) {
-        var frames = !logsFrames || failure instanceof RetryAfter ? null : causes.framesOf(failure);
+        var frames = failure instanceof RetryAfter ? null : causes.framesOf(failure);
         if (frames != null)
             log.warn(
                     "new cause of failure, queue={}: {}",

@@ -39,15 +39,27 @@ public final class FailureReport {
                 cause instanceof OtherVersionException);
     }
 
-    /** Omits the stack, which costs more than all the rest. A dead letter has the stack of its last failure. */
+    /** Omits the frames, which cost more than all the rest. A dead letter has those of its last failure. */
     static Failure retry(int attempts, Throwable cause, Duration after) {
         return new Failure(
                 attempts,
                 cause instanceof RetryAfter ? Failure.RETRY_AFTER : FailureClassifier.HANDLER_FAILED,
                 detailOf(cause),
                 cause.getClass().getName(),
-                null,
+                wholeTextOf(cause),
                 after);
+    }
+
+    /** Returns null unless the detail hides a part of the text. */
+    @SuppressWarnings("CatchingUnchecked") // an exception's own toString may throw anything
+    private static @Nullable String wholeTextOf(Throwable cause) {
+        try {
+            var text = cause.toString();
+            var whole = HiddenTexts.withoutPersonal(cause, text);
+            return whole.equals(HiddenTexts.without(cause, text)) ? null : shortened(whole);
+        } catch (Throwable e) {
+            return null;
+        }
     }
 
     /** Counts no attempt, and keeps the suspicion that the message may have killed its process. */
@@ -61,7 +73,7 @@ public final class FailureReport {
         try {
             var out = new StringWriter();
             cause.printStackTrace(new PrintWriter(out));
-            var stack = HiddenTexts.without(cause, out.toString());
+            var stack = HiddenTexts.withoutPersonal(cause, out.toString());
             return shortened(stack);
         } catch (Throwable e) {
             return "its stack cannot be printed";

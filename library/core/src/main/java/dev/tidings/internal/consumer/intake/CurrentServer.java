@@ -1,7 +1,7 @@
 package dev.tidings.internal.consumer.intake;
 
-import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.internal.store.OrderRecords;
+import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.spi.Environment;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -30,6 +30,10 @@ public interface Deduplication {
         return DeduplicationResult.UNSEEN;
     }
 
+    /** Parks a delivery that a {@linkplain #lookUp lookup} has found, if it only has the id of the found one. */
+    default void parkUnlessCopy(InboundMessage inbound, Message<?> message, DeduplicationResult known)
+            throws InterruptedException {}
+
     /** Returns the messages that have not taken effect and wait for no other. */
     default <T> List<T> unseen(List<T> items, Function<T, InboundMessage> inboundOf) throws InterruptedException {
         return items;
@@ -48,17 +52,17 @@ public interface Deduplication {
         return queue;
     }
 
+    /** A message whose handler has run. */
+    record Handled(InboundMessage inbound, Message<?> message) {}
+
     /**
      * Notes in a transaction that messages take effect.
      *
      * @throws HandledMeanwhileException if one took effect before; the transaction must roll back. The store may also
      *     report this later, by a {@link LastWrites.DuplicateException}
      */
-    default void note(Supplier<Connection> transaction, List<Message<?>> messages)
+    default void note(Supplier<Connection> transaction, List<Handled> messages)
             throws SQLException, HandledMeanwhileException {}
-
-    /** Keeps the transaction from committing on a server that may lack the predecessors of these messages. */
-    default void requireServer(Supplier<Connection> transaction, List<InboundMessage> messages) throws SQLException {}
 
     /** Reports the commit of a message. */
     default void committed(InboundMessage inbound, Message<?> message) {}

@@ -13,6 +13,7 @@ import dev.tidings.internal.store.Claimed;
 import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.InboxKey;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.internal.transaction.OwnedTransaction;
@@ -51,16 +52,19 @@ public final class IdempotentReceiver implements Deduplication {
     private final InboxQuestions questions;
     private final LookAhead ahead;
     private final OtherRuns runs;
+    private final ReusedIds reused;
     private final Map<MessageIdentity, CountDownLatch> underWay = new ConcurrentHashMap<>();
 
     /** @param waiting returns the first waiting deliveries, if they all take turns in any order; otherwise none */
     public IdempotentReceiver(
-            String queue,
+            QueueSubscription subscription,
             InboxMemory memory,
             UnhandledCopies copies,
             UnitOfWork unitOfWork,
             IntFunction<List<InboundMessage>> waiting) {
-        this.queue = queue;
+        this.queue = subscription.queue();
+        this.reused =
+                new ReusedIds(queue, memory, copies, subscription.identity().skipsReusedIds());
         this.memory = memory;
         this.copies = copies;
         this.unitOfWork = unitOfWork;
@@ -106,8 +110,10 @@ public final class IdempotentReceiver implements Deduplication {
         var known = fromStore(() -> memory.looks().look(sought, ahead));
         return switch (known) {
             case SEEN -> skipDuplicate(inbound, message);
-            case WAITING ->
-                copies.freeIdFor(inbound) ? admit(inbound, message) : copies.takeOverOrSkip(inbound, message);
+            case WAITING -> {
+                if (copies.freeIdFor(inbound)) yield admit(inbound, message);
+                yield reused.parks(inbound, message, known) ? Admission.SKIP : copies.takeOverOrSkip(inbound, message);
+            }
             case FORGOTTEN -> new Admission.TooOld(message.time());
             case BLOCKED, EARLY, UNSEEN -> isOvertaken ? Admission.OVERTAKEN : admitNew(inbound, message, known);
         };
@@ -158,6 +164,12 @@ public final class IdempotentReceiver implements Deduplication {
     public DeduplicationResult lookUp(InboundMessage inbound, Message<?> message) throws InterruptedException {
         var sought = questions.about(inbound, message);
         return fromStore(() -> memory.looks().look(sought));
+    }
+
+    @Override
+    public void parkUnlessCopy(InboundMessage inbound, Message<?> message, DeduplicationResult known)
+            throws InterruptedException {
+        var unused = reused.parks(inbound, message, known);
     }
 
     /** Returns whether a copy of a stored message has taken effect. */
@@ -216,8 +228,11 @@ public final class IdempotentReceiver implements Deduplication {
         var results = lookUpAll(linked);
         var waiting = new ArrayList<InboundMessage>();
         var reasons = new ArrayList<DeduplicationResult>();
+        var ids = new HashSet<MessageIdentity>(); // the store would drop a second message with one id
         for (int i = 0; i < linked.size(); i++)
-            if (results.get(i) == DeduplicationResult.EARLY || results.get(i) == DeduplicationResult.BLOCKED) {
+            if ((results.get(i) == DeduplicationResult.EARLY || results.get(i) == DeduplicationResult.BLOCKED)
+                    && ids.add(MessageIdentity.of(
+                            InboxKey.of(queue, requireNonNull(linked.get(i).decoded()))))) {
                 waiting.add(linked.get(i));
                 reasons.add(results.get(i));
             }
@@ -236,16 +251,13 @@ public final class IdempotentReceiver implements Deduplication {
     }
 
     @Override
-    public void note(Supplier<Connection> transaction, List<Message<?>> messages)
+    public void note(Supplier<Connection> transaction, List<Handled> messages)
             throws SQLException, HandledMeanwhileException {
         var connection = transaction.get();
+        memory.server()
+                .require(connection, messages.stream().map(Handled::inbound).toList());
         if (!LastWrites.held(connection, () -> memory.note(connection, queue, messages)))
             throw new HandledMeanwhileException();
-    }
-
-    @Override
-    public void requireServer(Supplier<Connection> transaction, List<InboundMessage> messages) throws SQLException {
-        memory.server().require(transaction.get(), messages);
     }
 
     /** Tells the inbox how far this consumer has come. */
@@ -269,7 +281,9 @@ public final class IdempotentReceiver implements Deduplication {
     }
 
     private Admission skipDuplicate(InboundMessage inbound, Message<?> message) throws Exception {
+        boolean isParked = reused.parks(inbound, message, DeduplicationResult.SEEN);
         boolean isSettled = copies.settle(inbound);
+        if (isParked) return Admission.SKIP;
         if (!message.time().equals(TimeOrderedIds.timeOf(message.id()))) noteCopy(message);
         if (isSettled) log.info("duplicate skipped, {}; the message has taken effect", message);
         else logTakenOver(message);

@@ -13,6 +13,7 @@ import dev.tidings.internal.subscription.HandledTypes;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.MessageFormat;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
@@ -169,6 +170,10 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
 
     final void early(LookAhead.Early early) {
         this.early = early;
+    }
+
+    final MessageFormat format() {
+        return reader.format();
     }
 
     final CurrentServer.Mark serverMark() {

@@ -46,7 +46,11 @@ final class InboxQuestions {
     Inbox.Sought beforeDecoding(InboundMessage inbound, InboxKey key) {
         var link = order.linkOf(inbound);
         if (link == null) return Inbox.Sought.of(key);
-        return about(key, link, requireNonNull(order.predecessors()).of(inbound, link), memory.server().last());
+        return about(
+                key,
+                link,
+                requireNonNull(order.predecessors()).of(inbound, link),
+                memory.server().last());
     }
 
     private Inbox.Sought about(

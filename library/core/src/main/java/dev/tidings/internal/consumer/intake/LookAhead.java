@@ -53,7 +53,8 @@ final class LookAhead implements SharedInboxQuery.Followers {
                     inbound.early() != null || inbound.redelivered() || inbound.claim() != null ? null : keyOf(inbound);
             if (key == null) continue;
             var asked = new SharedInboxQuery.Asked(questions.beforeDecoding(inbound, key), null);
-            inbound.early(new Early(asked, now, turns.get(slotOf(key.id())), memory.server().last()));
+            inbound.early(new Early(
+                    asked, now, turns.get(slotOf(key.id())), memory.server().last()));
             query.add(asked);
         }
     }

@@ -81,6 +81,7 @@ public record MessageReader(
             var content = records.completed(decode(inbound), inbound);
             var message = content.message();
             if (message == null) return content;
+            message = ReusedIds.identified(message, inbound.incoming());
             if (claim != null) requireSame(claim, message, inbound.isBare(), subjects.mayDerive(message));
             return new Content(completed(message, inbound.withAttributes()), content.failure(), content.isPersonal());
         } catch (Throwable e) {
@@ -96,7 +97,7 @@ public record MessageReader(
     Message<?> readAgain(IncomingMessage incoming, @Nullable Supplier<Connection> transaction) {
         var message =
                 (transaction == null ? format : format.in(transaction)).decode(incoming, handled.typesFor(incoming));
-        return completed(ForeignRecords.keyed(message, incoming), incoming);
+        return completed(ReusedIds.identified(ForeignRecords.keyed(message, incoming), incoming), incoming);
     }
 
     /** Returns the subject under which the queue will handle a CloudEvent, or null. */

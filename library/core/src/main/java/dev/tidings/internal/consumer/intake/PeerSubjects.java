@@ -3,18 +3,17 @@ package dev.tidings.internal.consumer.intake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.AttributeRules;
+import dev.tidings.ConfigurationException;
 import dev.tidings.EventClass;
 import dev.tidings.Message;
 import dev.tidings.Ordering;
 import dev.tidings.RawData;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
-import dev.tidings.Trouble;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.records.Marks;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.text.LogText;
-import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
@@ -22,11 +21,8 @@ import dev.tidings.spi.MessageTypes;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The subjects of the messages that programs without Tidings send to one queue. A queue with an order takes a missing subject
- * from the data. A subject that is also the id is reported, because the inbox would skip its later messages. Thread-safe.
+ * from the data. Thread-safe.
  */
 public final class PeerSubjects {
 
@@ -44,39 +40,32 @@ public final class PeerSubjects {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
     private static final String SCHEMA_OF_TIDINGS = "tidings:schema:";
-    private static final String ADVICE =
-            " So only the first message of each subject takes effect, and the later ones are"
-                    + " skipped as duplicates. Take the id from a value that is unique for each message. If each subject has only"
-                    + " one message of a type, add idIsSubject() or the property id-is-subject.";
-
     private final String queue;
     private final boolean isOrdered;
-    private final boolean watchesIds;
+    private final boolean derivesSubjects;
     private final AtomicBoolean hasMissedSubject = new AtomicBoolean();
     private final AtomicBoolean hasSeenOtherKey = new AtomicBoolean();
-    private boolean hasOnePlace;
-    private boolean derivesSubjects;
 
-    /** By type, for its last message. One with another id shows that an earlier match may have been chance. */
-    private final Map<String, Boolean> isIdSubject = new ConcurrentHashMap<>();
-
-    private PeerSubjects(String queue, boolean isOrdered, boolean watchesIds) {
+    private PeerSubjects(String queue, boolean isOrdered, boolean derivesSubjects) {
         this.queue = queue;
         this.isOrdered = isOrdered;
-        this.watchesIds = watchesIds;
+        this.derivesSubjects = derivesSubjects;
     }
 
+    /** @throws ConfigurationException if each subject could have only one message, and the application has not said so */
     public static PeerSubjects of(QueueSubscription subscription) {
         var rules = subscription.bareRules();
-        var subjects = new PeerSubjects(
-                subscription.queue(),
-                subscription.isOrdered(),
-                subscription.isOnce() && !subscription.isBroadcast() && !subscription.isOwn() && !rules.isIdSubject());
-        subjects.hasOnePlace =
-                subjects.watchesIds && rules.id() != null && rules.id().equals(rules.subject());
-        subjects.derivesSubjects = subscription.ordering() != Ordering.NONE;
-        subjects.troubles().forEach(subjects::warn);
-        return subjects;
+        if (subscription.isOnce()
+                && !subscription.isBroadcast()
+                && !rules.isIdSubject()
+                && rules.id() != null
+                && rules.id().equals(rules.subject()))
+            throw new ConfigurationException("Subscription " + subscription.queue()
+                    + ": the id and the subject have one place, so only the first message of each subject would take effect."
+                    + " Take the id from a value that is unique for each message. If each subject has only one message of a"
+                    + " type, add idIsSubject() or the property id-is-subject.");
+        return new PeerSubjects(
+                subscription.queue(), subscription.isOrdered(), subscription.ordering() != Ordering.NONE);
     }
 
     /** Returns whether the message may get its subject from its data. */
@@ -90,13 +79,12 @@ public final class PeerSubjects {
     }
 
     Message<?> completed(Message<?> message, MessageTypes types, IncomingMessage incoming, MessageFormat format) {
-        if (!isOfPeer(message) || !(derivesSubjects || watchesIds)) return message;
+        if (!isOfPeer(message) || !derivesSubjects) return message;
         var type = types.named(message.type());
         boolean isRead = type != null && type.javaClass().isInstance(message.data());
         var declared = isRead ? subjectOf(message, type) : null;
         if (isOrdered && declared != null && ForeignRecords.isOne(incoming)) compareKey(declared, message, incoming);
         var subject = message.subject() != null ? message.subject() : declared;
-        if (watchesIds && !hasOnePlace && type != null && subject != null) compare(message, subject);
         if (!mayDerive(message) || message.data() instanceof RawData) return message;
         var candidates = (type == null ? types.all().stream() : Stream.of(type))
                 .filter(MessageType::declaresSubject)
@@ -166,28 +154,5 @@ public final class PeerSubjects {
         return AttributeRules.isSubject(subject)
                 ? subject
                 : UUID.nameUUIDFromBytes(subject.getBytes(UTF_8)).toString();
-    }
-
-    private void compare(Message<?> message, String subject) {
-        boolean isSame = message.id().equals(subject);
-        if (!Boolean.TRUE.equals(isIdSubject.put(message.type(), isSame)) && isSame)
-            troubles().forEach(this::warn);
-    }
-
-    private void warn(Trouble trouble) {
-        log.warn("{}, queue={}: {}", trouble.code(), queue, LogText.of(trouble.reason()));
-    }
-
-    public List<Trouble> troubles() {
-        if (hasOnePlace)
-            return List.of(TroubleKind.RISKY_SETUP.at(queue, 1, "The id and the subject have one place." + ADVICE));
-        var types = new TreeSet<String>();
-        isIdSubject.forEach((type, isSame) -> {
-            if (isSame) types.add(type);
-        });
-        return types.isEmpty()
-                ? List.of()
-                : List.of(TroubleKind.RISKY_SETUP.at(
-                        queue, 1, "The id of " + String.join(", ", types) + " is its subject." + ADVICE));
     }
 }

@@ -1,6 +1,7 @@
 package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.Subscription;
+import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.store.Failure;
 import java.time.Duration;
@@ -37,10 +38,16 @@ public record Postponement(StoredCopies copies, Deduplication deduplication) {
     public @Nullable Failure move(InboundMessage inbound, int attempts) throws Exception {
         var message = inbound.content().requireEnvelope();
         var known = deduplication.lookUp(inbound, message);
+        if (known == DeduplicationResult.WAITING
+                && !copies.postpone(inbound, known, note(attempts, DETAIL, Duration.ZERO)))
+            return move(inbound, attempts);
         return switch (known) {
-            case SEEN -> null;
+            case SEEN, WAITING -> {
+                deduplication.parkUnlessCopy(inbound, message, known);
+                yield null;
+            }
             case FORGOTTEN -> new Admission.TooOld(message.time()).asFailure(attempts + 1); // nothing checks it later
-            case WAITING, BLOCKED, EARLY, UNSEEN -> {
+            case BLOCKED, EARLY, UNSEEN -> {
                 var note = note(attempts, DETAIL, Duration.ZERO);
                 yield copies.postpone(inbound, known, note) ? null : move(inbound, attempts);
             }

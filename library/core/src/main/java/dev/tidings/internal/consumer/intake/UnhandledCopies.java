@@ -65,13 +65,16 @@ public record UnhandledCopies(
         var copy = inbound.unhandled(false);
         var letter =
                 new UnhandledMessage(copy.incoming(), null, copy.type(), copy.subject(), copy.correlationId(), false);
-        var failure = why.asFailure(1);
+        park(inbound, letter, why.asFailure(1));
+        return Admission.SKIP;
+    }
+
+    void park(InboundMessage inbound, UnhandledMessage letter, Failure failure) throws InterruptedException {
         fromStore(() -> {
             unhandled.messages().store(letter, failure);
             return letter;
         });
         log.warn("parked {} after {} attempts: {}: {}", inbound, 1, failure.reason(), failure.detail());
-        return Admission.SKIP;
     }
 
     /** Returns whether the delivery corrects a stored message, which has now given up its id. */

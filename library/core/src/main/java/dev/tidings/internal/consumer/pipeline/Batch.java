@@ -8,11 +8,13 @@ import dev.tidings.MessageHandler;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
 import dev.tidings.internal.consumer.intake.Content;
+import dev.tidings.internal.consumer.intake.Deduplication.Handled;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.handler.Handling;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
@@ -89,18 +91,27 @@ abstract sealed class Batch {
         void of(UnitOfWork.Batch transaction) throws Exception;
     }
 
+    /** A failed commit may quote the values of any message. */
     List<Item> transact(HandlerCall call, Filling filling) throws Exception {
+        try {
+            return commit(call, filling);
+        } catch (Exception e) {
+            for (var each : messages(items)) HiddenTexts.hideData(e, each.data(), each.subject());
+            throw e;
+        }
+    }
+
+    private List<Item> commit(HandlerCall call, Filling filling) throws Exception {
         return call.unitOfWork().callAll(transaction -> {
             // The application's Transactions may run the work again, and only the last run commits.
             handled.clear();
             swallowed.clear();
             logLines.clear();
             filling.of(transaction);
-            parts.deduplication()
-                    .requireServer(
-                            transaction::connection,
-                            handled.stream().map(Item::inbound).toList());
-            parts.deduplication().note(transaction::connection, messages(handled));
+            var noted = handled.stream()
+                    .map(each -> new Handled(each.inbound(), each.message()))
+                    .toList();
+            parts.deduplication().note(transaction::connection, noted);
             return handled;
         });
     }
@@ -122,7 +133,9 @@ abstract sealed class Batch {
     }
 
     Message<?> messageFor(Item item, UnitOfWork.Batch transaction) {
-        return parts.received(item.inbound().forHandler(item.content(), transaction::connection), item.inbound());
+        var message = item.inbound().forHandler(item.content(), transaction::connection);
+        UsedKeys.see(message.data(), message.subject());
+        return parts.received(message, item.inbound());
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record

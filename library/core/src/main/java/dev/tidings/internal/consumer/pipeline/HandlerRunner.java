@@ -8,6 +8,7 @@ import dev.tidings.MessageInterceptor.Preparation;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.consumer.intake.Admission;
 import dev.tidings.internal.consumer.intake.Content;
+import dev.tidings.internal.consumer.intake.Deduplication.Handled;
 import dev.tidings.internal.consumer.intake.Deduplication.HandledMeanwhileException;
 import dev.tidings.internal.consumer.intake.Postponement;
 import dev.tidings.internal.consumer.intake.StoredCopies;
@@ -158,8 +159,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
                 var owner = requireNonNull(OwnedTransaction.behind(tx));
                 swallowed.set(owner.failures().takeOfHandler());
                 turn.guard(owner);
-                parts.deduplication().requireServer(tx::connection, List.of(attempt.message()));
-                parts.deduplication().note(tx::connection, List.of(message));
+                parts.deduplication().note(tx::connection, List.of(new Handled(attempt.message(), message)));
                 isSettled.set(copies.settleIn(tx, attempt.message()));
             };
             call(once, bound, attempt, content, call);
@@ -179,6 +179,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
             throws Exception {
         Callable<Message<T>> work = () -> {
             var message = (Message<T>) attempt.message().forHandler(content, null);
+            UsedKeys.see(message.data(), message.subject());
             if (bound.isBookkeeping())
                 return transact(
                         handler,

@@ -9,6 +9,7 @@ import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.Inbox;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.IncomingMessage;
@@ -45,9 +46,13 @@ class LinkedFirstCopyTest {
         var incoming = new IncomingMessage(queue, "", "", properties, new byte[0]);
         var delivery = stub(Delivery.class, Map.of("message", incoming, "redelivered", false));
         var memory = new InboxMemory(
-                inbox, new SharedInboxQuery(inbox), null, null, stub(Environment.class, Map.of("now", NOW, "nanoTime", 0L)));
+                inbox,
+                new SharedInboxQuery(inbox),
+                null,
+                null,
+                stub(Environment.class, Map.of("now", NOW, "nanoTime", 0L)));
         return new IdempotentReceiver(
-                        queue,
+                        QueueSubscription.of(queue).skipReusedIds(),
                         memory,
                         new UnhandledCopies(QueueOrder.NONE, null, null, null, null),
                         null,

@@ -125,7 +125,7 @@ class SharedInboxQueryTest {
         }
 
         @Override
-        public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks) {
+        public boolean add(Connection transaction, List<InboxKey> keys, Map<String, Note> notes) {
             throw new UnsupportedOperationException();
         }
 
@@ -140,7 +140,7 @@ class SharedInboxQueryTest {
         }
 
         @Override
-        public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) {
+        public List<Long> contentsOf(InboxKey key) {
             throw new UnsupportedOperationException();
         }
 

@@ -68,6 +68,7 @@ public final class Service {
         var connected = database.apply(started);
         var builder = Tidings.builder()
                 .source("urn:simulation:" + name.charAt(0))
+                .owner("urn:simulation")
                 .broker(broker)
                 .format(world.format())
                 .store(new SimulatedStore(

@@ -168,17 +168,17 @@ public final class SimulatedStore extends ForwardingStore {
             }
 
             @Override
-            public boolean add(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+            public boolean add(Connection transaction, List<InboxKey> keys, Map<String, Note> notes)
                     throws SQLException {
-                boolean allNew = inbox.add(transaction, keys, marks);
+                boolean allNew = inbox.add(transaction, keys, notes);
                 of(transaction).handled.addAll(keys);
                 return allNew;
             }
 
             @Override
-            public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+            public void addReceipts(Connection transaction, List<InboxKey> keys, Map<String, Note> notes)
                     throws SQLException {
-                inbox.addReceipts(transaction, keys, marks);
+                inbox.addReceipts(transaction, keys, notes);
             }
 
             @Override
@@ -192,8 +192,8 @@ public final class SimulatedStore extends ForwardingStore {
             }
 
             @Override
-            public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException {
-                return inbox.knownFromAnotherTime(keys, tolerance);
+            public List<Long> contentsOf(InboxKey key) throws SQLException {
+                return inbox.contentsOf(key);
             }
 
             @Override

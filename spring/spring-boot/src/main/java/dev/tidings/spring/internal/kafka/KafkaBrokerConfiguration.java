@@ -1,20 +1,14 @@
 package dev.tidings.spring.internal.kafka;
 
 import dev.tidings.spi.Broker;
-import dev.tidings.spring.internal.messaging.Declarations;
-import dev.tidings.spring.internal.messaging.EventClasses;
 import dev.tidings.spring.internal.properties.ForwardProperties;
 import dev.tidings.spring.internal.properties.InvalidPropertyException;
-import dev.tidings.spring.internal.properties.SubscriptionSettings;
 import dev.tidings.spring.internal.properties.TidingsProperties;
-import dev.tidings.spring.internal.properties.TidingsProperties.BrokerType;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -47,25 +41,9 @@ public class KafkaBrokerConfiguration {
         return KafkaSettings.builder(properties, context).build();
     }
 
-    @Bean
-    SmartInitializingSingleton tidingsSpringKafkaDifferences(
-            TidingsProperties properties, Declarations declarations, Environment environment) {
-        return () -> {
-            SpringKafkaDifferences.warnOfConcurrency(
-                    declarations.subscriptions(), new SubscriptionSettings(properties.subscriptions()));
-            SpringKafkaDifferences.warnOfKeys(declarations.events().types(), environment);
-        };
-    }
-
     /** Returns a client for the forwarders of a service on another transport. */
     public static Broker ofSink(TidingsProperties properties, ApplicationContext context) {
         requireAdapter(ForwardProperties.KEY, "has an entry to kafka", context);
-        var topics = properties.forward().stream()
-                .filter(each -> each.to() == BrokerType.KAFKA)
-                .map(each -> String.valueOf(each.exchange()))
-                .toList();
-        SpringKafkaDifferences.warnOfKeys(
-                topics, context.getBean(EventClasses.class).types(), context.getEnvironment());
         return KafkaSettings.builder(properties, context).build();
     }
 

@@ -57,6 +57,12 @@ final class ApplicationMapper {
                 .toList();
         if (mappers.size() > 1) throw unclear("the converters of Spring AMQP have " + mappers.size() + " mappers");
         if (mappers.size() == 1) return adapted(mappers.getFirst(), "Spring AMQP's converter");
+        return ofBoot();
+    }
+
+    /** Returns null if the application has no mapper bean. */
+    @Nullable
+    EventMapper ofBoot() {
         for (var type : BootVersion.IN_USE.major() < 4 ? List.of(JACKSON_2) : List.of(JACKSON_3, JACKSON_2)) {
             var mapper = beanOf(type);
             if (mapper != null) return adapted(mapper, "the application");

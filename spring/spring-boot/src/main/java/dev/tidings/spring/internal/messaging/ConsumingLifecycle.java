@@ -2,7 +2,8 @@ package dev.tidings.spring.internal.messaging;
 
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
-import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -12,7 +13,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * The lifecycle of Tidings: starts last and stops consuming first. So handlers still have database and broker, and late
- * HTTP requests can still publish. Closing the {@link Tidings} bean stops the rest.
+ * HTTP requests can still publish. Closing the {@link Tidings} bean stops the rest. Handlers begin when the application is
+ * ready, because its runners may load what they need.
  */
 public final class ConsumingLifecycle implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<?>> {
 
@@ -22,9 +24,11 @@ public final class ConsumingLifecycle implements SmartLifecycle, ApplicationList
     private final SubscribeMethods methods;
     private volatile boolean running;
     private volatile boolean stopped;
-    private volatile boolean wasReady;
+    private final boolean awaitsRunners;
+    private final CountDownLatch waiting = new CountDownLatch(1);
 
-    public ConsumingLifecycle(Tidings tidings, SubscribeMethods methods) {
+    public ConsumingLifecycle(Tidings tidings, SubscribeMethods methods, boolean awaitsRunners) {
+        this.awaitsRunners = awaitsRunners;
         this.tidings = tidings;
         this.methods = methods;
     }
@@ -37,29 +41,38 @@ public final class ConsumingLifecycle implements SmartLifecycle, ApplicationList
         methods.requireComplete();
         methods.all().forEach(SubscribeMethod::requireReachable);
         methods.watchRetries();
-        tidings.start();
+        if (awaitsRunners) {
+            tidings.startWithoutConsuming();
+            Thread.ofVirtual().name("tidings-runners").start(this::reportLongWait);
+        } else {
+            tidings.start();
+        }
         running = true;
     }
 
-    /** Handlers cannot wait for the application's work at the start, because that work may wait for a handler. */
+    /** Tidings cannot tell a slow runner from one that waits for a handler. */
+    private void reportLongWait() {
+        try {
+            while (!waiting.await(30, TimeUnit.SECONDS))
+                log.warn("handlers wait until the application's runners have ended. If a runner waits for a handler, or"
+                        + " never returns, set tidings.handle-before-runners=true");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
-        if (!event.getState().equals(ReadinessState.ACCEPTING_TRAFFIC) || wasReady) return;
-        wasReady = true;
-        var early = methods.all().stream().filter(SubscribeMethod::hasRun).toList();
-        var work = early.isEmpty() ? List.of() : methods.startupWork();
-        if (!work.isEmpty())
-            log.warn(
-                    "handlers have run before the work at the start had ended, handlers={} work={}; if that work loads"
-                            + " something that a handler needs, load it in a @PostConstruct method instead",
-                    early,
-                    work);
+        if (!running || !event.getState().equals(ReadinessState.ACCEPTING_TRAFFIC)) return;
+        waiting.countDown();
+        tidings.start();
     }
 
     @Override
     public void stop() {
         running = false;
         stopped = true;
+        waiting.countDown();
         tidings.stopConsuming();
     }
 

@@ -33,7 +33,11 @@ public final class DeclaredSubscriptions {
     private final Map<QueueAndRecord, List<String>> boundWith = new HashMap<>();
     private final MessageTypes eventClasses;
 
-    public DeclaredSubscriptions(MessageTypes eventClasses) {
+    private final int ofListeners;
+
+    /** @param ofListeners the concurrency of Spring's listeners on this transport */
+    public DeclaredSubscriptions(MessageTypes eventClasses, int ofListeners) {
+        this.ofListeners = ofListeners;
         this.eventClasses = eventClasses;
     }
 
@@ -98,7 +102,8 @@ public final class DeclaredSubscriptions {
         for (var key : QueueSubscription.from(subscription).handlerKeys())
             claim(subscription.queue(), key, "the Subscription bean '" + beanName + "'");
         put(subscription);
-        lowerConcurrency(subscription.queue(), subscription.concurrency());
+        if (QueueSubscription.from(subscription).hasConcurrency())
+            lowerConcurrency(subscription.queue(), subscription.concurrency());
     }
 
     public void addForwarder(Subscription ofProperties) {
@@ -109,7 +114,15 @@ public final class DeclaredSubscriptions {
     public Collection<Subscription> with(List<SubscriptionCustomizer> customizers, SubscriptionSettings settings) {
         var complete = new ArrayList<Subscription>();
         for (var subscription : byQueue.values()) complete.add(customized(complete(subscription), customizers));
-        return settings.appliedTo(complete);
+        return settings.appliedTo(complete).stream()
+                .map(each -> wasListener(each) ? each.concurrency(ofListeners) : each)
+                .toList();
+    }
+
+    /** A subscription with {@code type-from} reads other programs. Its handlers may rely on the threads of a listener. */
+    private static boolean wasListener(Subscription subscription) {
+        var queue = QueueSubscription.from(subscription);
+        return queue.bareRules().type() != null && !queue.hasConcurrency();
     }
 
     private static Subscription customized(Subscription subscription, List<SubscriptionCustomizer> customizers) {
@@ -122,9 +135,10 @@ public final class DeclaredSubscriptions {
     }
 
     private Subscription complete(Subscription subscription) {
-        return QueueSubscription.from(subscription)
-                .around(TransactionalPublisher::bindingAround, TransactionalPublisher::bindingAroundLists)
-                .concurrency(concurrency.getOrDefault(subscription.queue(), Subscription.DEFAULT_CONCURRENCY));
+        var bound = QueueSubscription.from(subscription)
+                .around(TransactionalPublisher::bindingAround, TransactionalPublisher::bindingAroundLists);
+        var asked = concurrency.get(subscription.queue());
+        return asked == null ? bound : bound.concurrency(asked);
     }
 
     private void put(Subscription subscription) {

@@ -1,31 +1,25 @@
 package dev.tidings.spring.internal.messaging;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.Subscription;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.validation.annotation.Validated;
 
 /** The annotations of other libraries that do not work on a {@code Subscribe} method as they do on a listener. */
 record OtherAnnotations(Method method, Class<?> beanClass) {
-    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
-
-    /** @throws ConfigurationException if an aspect would keep messages from the method */
-    void check(Object bean, boolean hasSpringEvents) {
+    /** @throws ConfigurationException if messages would miss the method, reach it twice, or reach it unchecked */
+    void check(Object bean, boolean mayListen) {
         var bulkhead = find("io.github.resilience4j.bulkhead.annotation.Bulkhead");
         if (AopUtils.isAopProxy(bean)) {
             if (has("org.springframework.cache.annotation.Cacheable"))
-                log.warn(
-                        "{} has @Cacheable. A message that hits the cache counts as handled, even the retry after a failed commit."
-                                + " Each hit is reported. Remove the annotation to be safe: the inbox skips duplicates",
-                        this);
+                throw refusal(
+                        "@Cacheable, so a message that hits the cache would be lost. Remove it: the inbox skips duplicates");
             if (has("io.github.resilience4j.timelimiter.annotation.TimeLimiter"))
                 throw refusal(
                         "@TimeLimiter, which needs another thread. Remove it, and set the subscription's timeout");
@@ -34,15 +28,22 @@ record OtherAnnotations(Method method, Class<?> beanClass) {
         }
         if (has("org.springframework.amqp.rabbit.annotation.RabbitListener")
                 || has("org.springframework.kafka.annotation.KafkaListener")
-                || (!hasSpringEvents && has(EventListener.class.getName())))
-            log.warn(
-                    "{} is also a listener of Spring. Those calls bypass the inbox, so an event that comes both ways"
-                            + " takes effect twice. Move the listener's annotation to a method of its own, or remove it",
-                    this);
+                || (!mayListen && has(EventListener.class.getName())))
+            throw refusal(
+                    "the annotation of a Spring listener. Its calls bypass the inbox, so an event could take effect"
+                            + " twice. Move that annotation to a method of its own, or remove it");
         if (Stream.of(method.getParameters())
                         .anyMatch(each -> MergedAnnotations.from(each).isPresent("jakarta.validation.Valid"))
-                && !AnnotatedElementUtils.hasAnnotation(beanClass, Validated.class))
-            log.warn("{} does not validate its @Valid parameter. Add @Validated to the class", this);
+                && !isValidated(bean))
+            throw refusal("a @Valid parameter that nothing checks. Add @Validated to the class and"
+                    + " spring-boot-starter-validation to the project, or remove @Valid");
+    }
+
+    private static boolean isValidated(Object bean) {
+        for (var each = bean; each instanceof Advised proxy; each = AopProxyUtils.getSingletonTarget(proxy))
+            for (var advisor : proxy.getAdvisors())
+                if (advisor.getAdvice().getClass().getName().startsWith("org.springframework.validation.")) return true;
+        return bean instanceof ScopedObject; // its target may not exist yet
     }
 
     private boolean has(String annotation) {

@@ -8,6 +8,7 @@ import dev.tidings.Transaction;
 import dev.tidings.internal.records.RecordAdvice;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spring.Subscribe;
+import dev.tidings.spring.internal.properties.TidingsProperties;
 import dev.tidings.spring.internal.transaction.AspectWatch;
 import dev.tidings.spring.internal.transaction.DatabaseSelection;
 import java.lang.reflect.InvocationTargetException;
@@ -65,7 +66,6 @@ public final class SubscribeMethod implements MethodHandler {
     private final boolean hasOwnTransactional;
     private final boolean takesList;
     private volatile @Nullable Object watched;
-    private volatile boolean hasRun;
 
     private SubscribeMethod(BeanFactory beans, String beanName, Class<?> beanClass, Method method) {
         this.beans = beans;
@@ -122,7 +122,9 @@ public final class SubscribeMethod implements MethodHandler {
     /** @throws ConfigurationException if a proxy hides the method */
     void requireReachable() {
         var bean = beans.getBean(beanName);
-        new OtherAnnotations(method, beanClass).check(bean, beans.containsBean("tidingsSpringEvents"));
+        boolean isLocal = beans.getBean(TidingsProperties.class).localEvents().stream()
+                .anyMatch(each -> each.isAssignableFrom(type()));
+        new OtherAnnotations(method, beanClass).check(bean, isLocal || beans.containsBean("tidingsSpringEvents"));
         AspectWatch.addTo(bean, true);
         watched = bean;
         try {
@@ -135,17 +137,12 @@ public final class SubscribeMethod implements MethodHandler {
     @Override
     @SuppressWarnings({"ReferenceEquality", "try"}) // equal proxies have their own advisors
     public void on(List<Message<Object>> messages, Transaction tx) throws Exception {
-        if (!hasRun) hasRun = true;
         var bean = beans.getBean(beanName);
         if (bean instanceof ScopedObject scoped) bean = scoped.getTargetObject();
         if (bean != watched) AspectWatch.addTo(bean, true);
         try (var unused = AspectWatch.Handling.begin(method, messages.size(), tx)) {
             invoke(bean, argumentsOf(messages, tx));
         }
-    }
-
-    boolean hasRun() {
-        return hasRun;
     }
 
     @SuppressWarnings("unchecked") // the constructor has checked the return type

@@ -14,12 +14,6 @@ import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.ApplicationRunner;
-import org.springframework.boot.CommandLineRunner;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.boot.context.event.ApplicationStartedEvent;
-import org.springframework.context.event.ContextRefreshedEvent;
-import org.springframework.context.event.EventListener;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -69,31 +63,6 @@ public record SubscribeMethods(ConfigurableListableBeanFactory beans, List<Subsc
                 .flatMap(type -> MethodIntrospector.selectMethods(type, listens).keySet().stream()
                         .map(method -> type.getName() + "." + method.getName()))
                 .toList();
-    }
-
-    /** Returns the application's runners, and its methods that listen for the end of the start. */
-    List<String> startupWork() {
-        var work = new ArrayList<String>();
-        for (var runner : List.<Class<?>>of(ApplicationRunner.class, CommandLineRunner.class))
-            work.addAll(List.of(beans.getBeanNamesForType(runner, true, false)));
-        MethodIntrospector.MetadataLookup<Boolean> listens = method -> listensForStart(method) ? true : null;
-        for (var type : candidates(beans).values())
-            if (!type.getName().matches("(org\\.springframework|dev\\.tidings\\.spring\\.dev)\\..*"))
-                for (var method :
-                        MethodIntrospector.selectMethods(type, listens).keySet())
-                    work.add(type.getName() + "." + method.getName());
-        return work;
-    }
-
-    private static boolean listensForStart(Method method) {
-        var listener = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
-        return listener != null
-                && Stream.concat(Stream.of(listener.classes()), Stream.of(method.getParameterTypes()))
-                        .anyMatch(
-                                List.of(
-                                        ContextRefreshedEvent.class,
-                                        ApplicationStartedEvent.class,
-                                        ApplicationReadyEvent.class)::contains);
     }
 
     /** A handler may call any bean. Call this after the beans of the handlers have their own watch. */

@@ -2,6 +2,7 @@ package dev.tidings.spring.internal.messaging;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.spring.Subscribe;
@@ -19,11 +20,12 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
  * Turns off the {@code @EventListener} of a {@link Subscribe} method. With {@code tidings.spring-events}, the method
- * would get each event twice: from Spring, and from its queue. A listener that the queue cannot replace stays on.
+ * would get each event twice: from Spring, and from its queue. It refuses a listener that the queue cannot replace.
  */
 record SubscribedListeners(BeanFactory beans) implements EventListenerFactory, Ordered {
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
@@ -35,14 +37,18 @@ record SubscribedListeners(BeanFactory beans) implements EventListenerFactory, O
         var taken = method.getParameterTypes()[0];
         if (taken == List.class || taken == Message.class || local().anyMatch(type -> type.isAssignableFrom(taken)))
             return false;
+        if (listensToRollbacks(method)) return false; // its queue gets no such event
         if (!isSelective(method) && local().noneMatch(taken::isAssignableFrom)) return true;
-        log.warn(
-                "@Subscribe method {}.{} is also a listener of Spring, which stays on for its condition, its phase or"
-                        + " tidings.local-events. Its queue brings each committed event, so an event that comes both ways takes"
-                        + " effect twice. Move the listener's annotation to a method of its own, or remove it",
-                method.getDeclaringClass().getName(),
-                method.getName());
-        return false;
+        throw new ConfigurationException(
+                "@Subscribe method " + method.getDeclaringClass().getName() + "." + method.getName()
+                        + " is also a listener of Spring with a condition, a phase or tidings.local-events. Its queue brings each"
+                        + " committed event, so an event could take effect twice. Move the listener's annotation to a method of its"
+                        + " own, or remove it.");
+    }
+
+    private static boolean listensToRollbacks(Method method) {
+        var phased = AnnotatedElementUtils.findMergedAnnotation(method, TransactionalEventListener.class);
+        return phased != null && phased.phase() == TransactionPhase.AFTER_ROLLBACK;
     }
 
     private static boolean isSelective(Method method) {

@@ -97,7 +97,6 @@ public final class TidingsHealth {
             case HANDLERS_STUCK -> byName(found, same -> (int) sum(same));
             case TICK_FAILS,
                     QUEUE_MOVING,
-                    QUEUE_RENAMED,
                     QUEUE_LEFT,
                     BINDING_LEFT,
                     QUEUE_PAUSED,

@@ -76,6 +76,12 @@ public final class SubscriptionProperties {
     /** Whether each type comes only once for each subject, so that the subject may be the id. Default: false. */
     private boolean idIsSubject = false;
 
+    /** Whether a message with a known id is skipped even if its content differs. Default: false. */
+    private boolean skipReusedIds = false;
+
+    /** Owner of the application from which this one takes the queue over. Default: none. */
+    private @Nullable String takenFrom;
+
     /** Attempts after a failure, and the delays between them. */
     private Retry retry = new Retry();
 
@@ -227,6 +233,24 @@ public final class SubscriptionProperties {
 
     public void setAlwaysBare(boolean alwaysBare) {
         this.alwaysBare = alwaysBare;
+    }
+
+    /** Whether a message with a known id is skipped even if its content differs. Default: false. */
+    public boolean isSkipReusedIds() {
+        return skipReusedIds;
+    }
+
+    public void setSkipReusedIds(boolean skipReusedIds) {
+        this.skipReusedIds = skipReusedIds;
+    }
+
+    /** Owner of the application from which this one takes the queue over. Default: none. */
+    public @Nullable String getTakenFrom() {
+        return takenFrom;
+    }
+
+    public void setTakenFrom(@Nullable String takenFrom) {
+        this.takenFrom = takenFrom;
     }
 
     /** Whether each type comes only once for each subject, so that the subject may be the id. Default: false. */

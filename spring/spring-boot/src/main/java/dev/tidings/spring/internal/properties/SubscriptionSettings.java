@@ -167,6 +167,12 @@ public record SubscriptionSettings(Map<String, String> values, boolean isSlice) 
                 return bool(key, value) ? subscription.idIsSubject() : subscription;
             }
         },
+        SKIP_REUSED_IDS("skip-reused-ids") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                return bool(key, value) ? subscription.skipReusedIds() : subscription;
+            }
+        },
         ID_FROM("id-from") {
             @Override
             Subscription apply(Subscription subscription, String key, String value) {
@@ -197,6 +203,12 @@ public record SubscriptionSettings(Map<String, String> values, boolean isSlice) 
                 if (!QueueSubscription.from(subscription).identity().isShared()) return subscription;
                 throw new InvalidPropertyException(
                         key, "is false, but the Subscription bean says shared()", "Remove one of the two.");
+            }
+        },
+        TAKEN_FROM("taken-from") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                return subscription.takenFrom(value);
             }
         },
         HEAL("heal") {
@@ -247,11 +259,6 @@ public record SubscriptionSettings(Map<String, String> values, boolean isSlice) 
             applied.add(result);
         }
         return applied;
-    }
-
-    public boolean hasConcurrency(String queue) {
-        var suffix = Setting.CONCURRENCY.suffix;
-        return values.containsKey(queue + suffix) || values.containsKey('"' + queue + '"' + suffix);
     }
 
     private Map<String, Map<Setting, Value>> byQueue(List<String> queues) {

@@ -1,5 +1,6 @@
 package dev.tidings.spring.internal.properties;
 
+import dev.tidings.Subscription;
 import dev.tidings.json.MemberNames;
 import java.time.Duration;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -15,6 +17,8 @@ import org.springframework.util.unit.DataSize;
  * @param enabled Whether to configure Tidings.
  * @param source URI that names this application as the sender in each message. Default
  *     'urn:tidings:app:${spring.application.name}'.
+ * @param owner Name under which the application owns its schema and its queues. Default: the source. Set it to the former
+ *     source if that changes.
  * @param scanPackages Packages to search for records with @EventType, @CommandType or @ReplyType. Default: the
  *     application's packages.
  * @param events Classes that are events without an annotation. Each has a 'type' and a 'name', and optionally
@@ -27,14 +31,16 @@ import org.springframework.util.unit.DataSize;
  * @param startTimeout Time to wait for the broker at startup. Afterwards the application starts without it.
  * @param failFast Whether startup fails if the broker refuses the login, an exchange or a queue. Otherwise Tidings
  *     starts and tries again.
+ * @param handleBeforeRunners Whether handlers begin before the application's runners have ended. A runner that waits for a
+ *     handler, or never returns, needs this.
  * @param drainTimeout Time to wait for handlers and sagas at shutdown. Must be less than
  *     'spring.lifecycle.timeout-per-shutdown-phase'.
  * @param dataSource Name of the DataSource bean that Tidings uses. Default: the one with @TidingsDataSource, else the
  *     only or primary one.
  * @param transactionManager Name of the PlatformTransactionManager bean for handlers. Default: the one
  *     with @TidingsTransactionManager, else the one for the DataSource.
- * @param memberNames Spelling of the names in the JSON of annotated records: 'snake-case' or 'camel-case'. Both values
- *     read both spellings. Default: only the names of the components, for writing and reading.
+ * @param memberNames Spelling of the names in the JSON of annotated records: 'snake-case' or 'camel-case'. Both
+ *     spellings are read. Default: the names of the components.
  * @param subscriptions Settings of a subscribed queue, such as '"email.user.created.queue".concurrency',
  *     '.at-least-once' or '.batched'.
  * @param forward Events that leave for a second broker. Each entry has a 'queue', 'to' ('kafka' or 'rabbitmq'), an
@@ -49,6 +55,7 @@ import org.springframework.util.unit.DataSize;
 public record TidingsProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String source,
+        @Nullable String owner,
         @DefaultValue List<String> scanPackages,
         @DefaultValue List<EventProperties> events,
         @DefaultValue("false") boolean springEvents,
@@ -57,6 +64,7 @@ public record TidingsProperties(
         @DefaultValue List<String> propagate,
         @DefaultValue("5s") Duration startTimeout,
         @DefaultValue("false") boolean failFast,
+        @DefaultValue("false") boolean handleBeforeRunners,
         @DefaultValue("20s") Duration drainTimeout,
         @Nullable String dataSource,
         @Nullable String transactionManager,
@@ -125,6 +133,16 @@ public record TidingsProperties(
                         "tidings.broker.max-in-flight", "is " + maxInFlight, "Set it to 1 or more.");
         }
 
+        /** Returns the number of threads that a listener of Spring has on this transport. */
+        public int concurrencyOfListeners(Environment environment) {
+            return switch (type) {
+                case RABBITMQ ->
+                    environment.getProperty("spring.rabbitmq.listener.simple.concurrency", Integer.class, 1);
+                case KAFKA -> environment.getProperty("spring.kafka.listener.concurrency", Integer.class, 1);
+                default -> Subscription.DEFAULT_CONCURRENCY;
+            };
+        }
+
         public static boolean hasAmqpClient() {
             return ClassPath.has("dev.tidings.rabbitmq.RabbitAddress")
                     && ClassPath.has("com.rabbitmq.client.ConnectionFactory");
@@ -157,11 +175,13 @@ public record TidingsProperties(
      * @param prefix Prefix of the topics of Tidings itself. All services that exchange messages use the same one.
      * @param partitions Partitions of a topic that Tidings creates. At most so many instances share its messages.
      * @param compactedTopics Compacted topics of which this service needs only the latest record of each key.
+     * @param textKeyTopics Topics with text keys, although Spring Kafka's producer has a serializer for numbers.
      */
     public record KafkaTopics(
             @DefaultValue("tidings") String prefix,
             @DefaultValue("6") int partitions,
-            @DefaultValue List<String> compactedTopics) {
+            @DefaultValue List<String> compactedTopics,
+            @DefaultValue List<String> textKeyTopics) {
         public KafkaTopics {
             if (partitions < 1)
                 throw new InvalidPropertyException(
@@ -213,6 +233,8 @@ public record TidingsProperties(
      *     allows no DDL.
      * @param listenUrl JDBC URL that bypasses a pooler such as PgBouncer, for the connection that listens for other
      *     instances. Default: a connection of the pool, unless it goes through a pooler.
+     * @param besideOtherTransport Whether this instance starts although another uses the store with another transport.
+     *     Neither may publish then.
      */
     public record Store(
             @DefaultValue("true") boolean enabled,
@@ -226,7 +248,8 @@ public record TidingsProperties(
             @DefaultValue("0") long maxWaiting,
             @DefaultValue("false") boolean history,
             @DefaultValue("false") boolean freezePartitions,
-            @Nullable String listenUrl) {
+            @Nullable String listenUrl,
+            @DefaultValue("false") boolean besideOtherTransport) {
 
         public Store {
             if (maxWaiting < 0)
@@ -260,8 +283,12 @@ public record TidingsProperties(
      *
      * @param masterKeys Keys that encrypt the keys of persons: 32 bytes each, in Base64. The first one encrypts; all of
      *     them decrypt.
+     * @param expectErased Types of other services whose personal values handlers read as erased. Otherwise such messages
+     *     become dead letters.
      */
-    public record PersonalData(@DefaultValue List<String> masterKeys) {
+    public record PersonalData(
+            @DefaultValue List<String> masterKeys,
+            @DefaultValue List<String> expectErased) {
 
         public PersonalData {
             masterKeys = List.copyOf(masterKeys);

@@ -1,16 +1,11 @@
 package dev.tidings.spring.internal.rabbitmq;
 
 import dev.tidings.spi.Broker;
-import dev.tidings.spring.internal.messaging.Declarations;
 import dev.tidings.spring.internal.messaging.EventClasses;
 import dev.tidings.spring.internal.properties.ForwardProperties;
 import dev.tidings.spring.internal.properties.InvalidPropertyException;
-import dev.tidings.spring.internal.properties.ListenerConcurrency;
 import dev.tidings.spring.internal.properties.Starters;
-import dev.tidings.spring.internal.properties.SubscriptionSettings;
 import dev.tidings.spring.internal.properties.TidingsProperties;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
@@ -43,15 +38,5 @@ public class RabbitBrokerConfiguration {
                     "has an entry to rabbitmq, but the adapter for RabbitMQ or its client is missing",
                     "Add the dependencies dev.tidings:tidings-rabbitmq and com.rabbitmq:amqp-client.");
         return RabbitSettings.ofSink(properties, context);
-    }
-
-    @Bean
-    SmartInitializingSingleton tidingsSpringAmqpDifferences(TidingsProperties properties, Declarations declarations) {
-        return () -> ListenerConcurrency.warn(
-                declarations.subscriptions(),
-                new SubscriptionSettings(properties.subscriptions()),
-                "@RabbitListener",
-                "messages",
-                LoggerFactory.getLogger(RabbitBrokerConfiguration.class));
     }
 }

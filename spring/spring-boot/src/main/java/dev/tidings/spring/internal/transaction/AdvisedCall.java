@@ -1,6 +1,5 @@
 package dev.tidings.spring.internal.transaction;
 
-import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.failure.FailureClassifier;
 import dev.tidings.internal.transaction.OwnedTransaction;
@@ -10,8 +9,6 @@ import java.sql.SQLException;
 import java.util.List;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -20,8 +17,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * call is undone first. It belongs to the thread of the handler.
  */
 public final class AdvisedCall implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
-
     private final OwnedTransaction owner;
     private final Method method;
     private final boolean isHandler;
@@ -63,7 +58,7 @@ public final class AdvisedCall implements AutoCloseable {
         try {
             wasCalled = true;
             if (spring == null || spring.equals(SpringTransaction.ofThread())) { // an inner transaction undoes itself
-                if (start != null && failure != null) undo(start);
+                if (start != null && failure != null) undo(start, failure);
                 else begin();
             }
             failure = null;
@@ -85,14 +80,13 @@ public final class AdvisedCall implements AutoCloseable {
         else if (spring != null && spring.hasEntities() && !spring.isLazy()) point.set();
     }
 
-    private void undo(RestorePoint point) throws SQLException {
+    /** Throws the failure again instead of a repetition that could not commit, and might have effects elsewhere. */
+    private void undo(RestorePoint point, Throwable failed) throws Throwable {
         if (!canUndo && !point.hasChanges() && !owner.framework().hasUnflushedChanges()) return;
         if (!canUndo && !isHandler) {
-            log.warn(
-                    "{} is repeated within a handler; any rows and messages of its failed call stay."
-                            + " If it writes, make it @Transactional",
-                    name());
-            return;
+            owner.refuseCommit("An aspect would repeat " + name() + ", but its failed call cannot be undone beside the"
+                    + " handler's entities. The subscription repeats the whole handler instead.");
+            throw failed;
         }
         boolean isUndone = false;
         try {

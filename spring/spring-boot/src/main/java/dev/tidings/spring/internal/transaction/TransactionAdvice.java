@@ -36,7 +36,7 @@ final class TransactionAdvice {
             return "Its transaction has a manager that is no bean. Use the bean of the DataSource of Tidings. "
                     + ON_BATCH + ON_LISTENER;
         var direct = mayBeDirect
-                ? " Tidings.publisher() needs no transaction, but skips the outbox, so it fits only if the method"
+                ? " Tidings.immediatePublisher() needs no transaction, but skips the outbox, so it fits only if the method"
                         + " writes nothing."
                 : "";
         // After the end of a transaction, a method with the default propagation still joins it.

@@ -10,7 +10,6 @@ import dev.tidings.Tidings;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.spring.Database;
 import dev.tidings.spring.Fleet.LogWritten;
-import dev.tidings.spring.Fleet.ShipArrived;
 import dev.tidings.spring.Fleet.ShipLost;
 import dev.tidings.spring.Fleet.ShipSighted;
 import dev.tidings.spring.Fleet.VoyageEnded;
@@ -150,17 +149,18 @@ class ListenersTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_handler_with_a_listeners_condition_is_reported(boolean hasSpringEvents, CapturedOutput log) {
+    void a_handler_with_a_listeners_condition_is_refused(boolean hasSpringEvents) {
         harbour.application()
                 .withBean(WithCondition.class)
                 .withPropertyValues("tidings.spring-events=" + hasSpringEvents)
-                .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(log).containsOnlyOnce("WithCondition.on is also a listener");
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("WithCondition.on")
+                        .hasStackTraceContaining("could take effect twice"));
     }
 
     @Test
-    void a_handler_also_listens_to_rollbacks(CapturedOutput log) {
+    void a_handler_also_listens_to_rollbacks() {
         application()
                 .withPropertyValues("tidings.spring-events=true")
                 .withBean(Evicting.class)
@@ -173,22 +173,16 @@ class ListenersTest {
 
                     var evicted = context.getBean(Evicting.class).keys;
                     await().untilAsserted(() -> assertThat(evicted).hasSize(6).contains("rolled back"));
-                    assertThat(log).contains("Evicting.on is also a listener");
                 });
     }
 
     @Test
-    void a_handler_for_a_parent_also_listens_to_a_local_subtype(CapturedOutput log) {
+    void a_handler_for_a_parent_that_also_listens_to_a_local_subtype_is_refused() {
         application()
                 .withPropertyValues("tidings.spring-events=true", "tidings.local-events=" + ShipLost.class.getName())
                 .withBean(OfVoyages.class)
-                .run(context -> {
-                    raiseFive(context, ShipLost::new);
-                    harbour.publish(new ShipArrived("Argo"));
-
-                    await().untilAsserted(() -> assertThat(database.berths()).hasSize(6));
-                    assertThat(log).contains("OfVoyages.on is also a listener");
-                });
+                .run(context ->
+                        assertThat(context).getFailure().hasStackTraceContaining("OfVoyages.on is also a listener"));
     }
 
     @Test

@@ -282,7 +282,7 @@ class StoreTest {
     private static void assertRefused(Runnable publish) {
         assertThatThrownBy(publish::run)
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContainingAll("LogWritten", "@Transactional", "Tidings.publisher()");
+                .hasMessageContainingAll("LogWritten", "@Transactional", "Tidings.immediatePublisher()");
     }
 
     private static boolean nothingWaits() {

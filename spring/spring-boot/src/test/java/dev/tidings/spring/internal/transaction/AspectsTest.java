@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.aop.Advisor;
@@ -68,8 +69,6 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Aspects that repeat a handler, or keep its exception from Tidings. */
@@ -150,25 +149,32 @@ class AspectsTest {
         application(handler).run(context -> assertThat(context).getFailure().hasStackTraceContaining("Remove it"));
     }
 
-    @Test
-    void a_cached_handler_starts_with_a_warning_and_operators_see_each_retry_that_it_skips(CapturedOutput log) {
-        handleTen(application(Cached.class), Backoff.fixed(Duration.ofMillis(1)).attempts(2));
-
-        assertThat(attempts).contains("HANDLED java.lang.IllegalStateException").doesNotContain("HANDLED null");
-        assertThat(log)
-                .containsOnlyOnce("Cached.on has @Cacheable")
-                .contains("An aspect has not called " + Cached.class.getName());
+    @ParameterizedTest
+    @CsvSource({"Cached, @Cacheable", "AlsoListener, Spring listener"})
+    void an_annotation_that_would_lose_or_double_a_message_is_refused(String handler, String words) throws Exception {
+        application(Class.forName(getClass().getName() + "$" + handler))
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining(handler + ".on")
+                        .hasStackTraceContaining(words));
     }
 
     @Test
-    void a_handler_that_is_also_a_rabbit_listener_starts_with_a_warning(CapturedOutput log) {
-        application(AlsoListener.class).run(context -> assertThat(context).hasNotFailed());
+    void a_call_that_cannot_be_undone_beside_entities_is_repeated_with_its_whole_handler() {
+        database.run("drop table if exists ledger");
+        database.run(Ledger.TABLE);
 
-        assertThat(log).containsOnlyOnce("AlsoListener.on is also a listener");
+        handleTen(
+                Ledger.withJpa(application(AfterEntities.class)),
+                Backoff.fixed(Duration.ofMillis(1)).attempts(2));
+
+        assertThat(database.berths()).hasSize(10).containsExactlyInAnyOrderElementsOf(harbour.entries());
+        assertThat(database.count("select count(*) from ledger")).isEqualTo(10);
     }
 
     @Test
     void the_entities_of_an_outer_aspect_stay_managed() {
+        database.run("drop table if exists ledger");
         database.run(Ledger.TABLE);
 
         handleTen(
@@ -422,13 +428,15 @@ class AspectsTest {
     static class Cached {
         @Subscribe(queue = QUEUE)
         @Cacheable("ships")
+        public void on(ShipSighted ship) {}
+    }
+
+    static class AfterEntities extends Handler {
+        @Override
         public void on(ShipSighted ship) {
-            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                @Override
-                public void beforeCommit(boolean readOnly) {
-                    throw new IllegalArgumentException("the commit fails");
-                }
-            });
+            Ledger.entities(bean(EntityManagerFactory.class))
+                    .persist(new Ledger(UUID.randomUUID().toString(), () -> {}));
+            bean(Berths.class).assignWithRetry(ship);
         }
     }
 

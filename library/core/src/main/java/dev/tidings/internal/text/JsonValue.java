@@ -1,4 +1,4 @@
-package dev.tidings.internal.personal;
+package dev.tidings.internal.text;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.List;
  * @param end exclusive
  * @param text of a string or a number; empty for any other value
  */
-record JsonValue(String parent, String member, int start, int end, String text) {
+public record JsonValue(String parent, String member, int start, int end, String text) {
 
     /** Values with a longer path are not searched, so that deep nesting cannot fill the memory. */
     private static final int LONGEST_PATH = 1_000;
@@ -23,11 +23,11 @@ record JsonValue(String parent, String member, int start, int end, String text) 
     private static final String BETWEEN_VALUES = "{}[]\",: \t\r\n";
 
     /** Returns all values but null, in the order in which they begin. */
-    static List<JsonValue> allIn(String json) {
+    public static List<JsonValue> allIn(String json) {
         return new Search(json).all();
     }
 
-    String path() {
+    public String path() {
         return parent + "." + member;
     }
 
