@@ -85,6 +85,7 @@ class CrashMatrixTest {
     }
 
     @CrashMatrix
+    @Tag("release-large")
     void each_coin_is_counted_once(CrashSchedule schedule) {
         till(schedule).invariant("the till holds what was inserted", outcome -> {
             assertThat(total("one")).isEqualTo(3);
@@ -99,6 +100,7 @@ class CrashMatrixTest {
     }
 
     @Test
+    @Tag("release-large")
     void no_simulated_time_passes_while_a_session_outside_the_schedule_holds_a_lock() throws Exception {
         var waitsLong = "select from pg_locks where waitstart < clock_timestamp() - interval '300 ms'";
         crashes.replay(0, CrashMatrixTest::failsOnce); // prepares the tables
@@ -161,6 +163,7 @@ class CrashMatrixTest {
     /** In these schedules, a process dies several times. The error lists the points, and so shows a difference. */
     @ParameterizedTest
     @ValueSource(longs = {901_017, 901_020})
+    @Tag("release-large")
     void a_schedule_that_runs_first_in_a_database_is_the_same_as_later(long number) throws Exception {
         var idle = Subscription.of(QUEUE).on(CoinInserted.class, (message, tx) -> {});
         TidingsTest.Scenario failing = schedule -> schedule.service(tidings -> tidings.subscribe(idle))

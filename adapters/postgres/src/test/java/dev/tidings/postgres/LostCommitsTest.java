@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the remedies of {@code docs/operations/failover.md} for commits that a promoted standby lacks. */
-@Tag("faults")
+@Tag("release-large")
 class LostCommitsTest {
 
     private static final String LOSING = "losing.queue";

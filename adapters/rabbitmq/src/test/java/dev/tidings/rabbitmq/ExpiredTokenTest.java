@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** RabbitMQ keeps a connection open after its OAuth 2 token has expired, and refuses each request on it. */
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-large")
 class ExpiredTokenTest {
 
     private static final int LIFETIME_SECONDS = 5;

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** RabbitMQ has a policy that drops a message at its fourth return. Messages that wait stay, and keep their order. */
-@Tag("faults")
+@Tag("release-large")
 @Tag("rabbitmq")
 @SuppressWarnings("NullAway.Init") // JUnit calls the methods that set the fields
 class DeliveryLimitTest {
@@ -87,6 +87,7 @@ class DeliveryLimitTest {
     }
 
     @Test
+    @Tag("sample")
     void a_paused_queue_loses_nothing_over_restarts() {
         store.parts().pauses().pause(queue, "the mail server moves");
         new Instance(noting()).publish(10).close();
@@ -169,6 +170,7 @@ class DeliveryLimitTest {
     }
 
     @Test
+    @Tag("sample")
     void an_outage_of_the_database_loses_nothing_over_restarts() {
         store = PostgresStore.of(withoutPool());
         var first = new Instance(on((message, tx) -> {

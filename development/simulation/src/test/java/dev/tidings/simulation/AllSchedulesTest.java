@@ -12,7 +12,7 @@ class AllSchedulesTest {
 
     private static final int SCHEDULES = Integer.getInteger("tidings.simulation.schedules", 20_000);
 
-    private static final int FIRST = SCHEDULES / 20;
+    private static final int FIRST = SCHEDULES / 40;
 
     @Test
     void each_event_takes_effect_once_despite_mishaps() {

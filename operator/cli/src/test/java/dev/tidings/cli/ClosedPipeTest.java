@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(
         value = {OS.LINUX, OS.MAC},
         disabledReason = "there is no head")
-@Tag("faults")
+@Tag("release-large")
 class ClosedPipeTest {
 
     @ParameterizedTest

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A full disk must be reported: the operator may discard messages after an export. */
 @ExtendWith(Parts.Extension.class)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "there is no /dev/full")
-@Tag("faults")
+@Tag("release-large")
 class FullDiskTest {
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(
         value = {OS.LINUX, OS.MAC},
         disabledReason = "it is a script of bash")
-@Tag("faults")
+@Tag("release-tools")
 class InstallVerbTest {
 
     private static final String BUILD = """

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(
         value = {OS.LINUX, OS.MAC},
         disabledReason = "the launcher is a script of bash")
-@Tag("faults")
+@Tag("release-tools")
 class RunningDemoTest {
 
     /** Addresses that the tool refuses before it connects. */

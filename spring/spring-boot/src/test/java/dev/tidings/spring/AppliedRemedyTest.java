@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** A beginner meets an error although its remedy is applied. The error names the cause. */
-@Tag("faults")
+@Tag("release-large")
 class AppliedRemedyTest {
     private static final LogWritten ENTRY = new LogWritten("entry");
 

@@ -133,7 +133,6 @@ class SmallestRightsTest {
     }
 
     @Test
-    @Tag("sample")
     void an_instance_with_more_rights_skips_no_type_that_its_successor_adds() throws Exception {
         grantEvents("plain");
         var old = ledger.start(brokerOf(SecureKafka.ROOT), ledger.on(name));

@@ -43,11 +43,13 @@ class TortureTest {
     }
 
     @Test
+    @Tag("release-large")
     void each_transfer_takes_effect_once_on_kafka() throws Exception {
         torture(Transport.KAFKA, 1, "kill-consumer,kill-leader,lost-ack,lost-confirm,duplicate");
     }
 
     @Test
+    @Tag("release-large")
     void each_transfer_takes_effect_once_on_queues_in_postgresql() throws Exception {
         torture(Transport.POSTGRES, 1, "kill-consumer,kill-queues,kill-database,lost-ack,lost-confirm,lost-delivery");
     }

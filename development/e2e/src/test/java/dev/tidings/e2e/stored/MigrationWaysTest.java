@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each way to migrate, and each mix of them, leads to the tables of a new installation. */
-@Tag("faults")
+@Tag("release-versions")
 class MigrationWaysTest {
 
     /** Describes the schema, without comments, the order of columns, the inbox's days, and what Flyway adds. */
@@ -60,13 +60,13 @@ class MigrationWaysTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("sample")
     void upgraded_tables_equal_new_ones_and_each_other_way_accepts_them(Way first) throws Exception {
         assertUpgrades(List.of(FORMAT_1, FORMAT_2, FORMAT_4, Dumps.NEWEST), first);
     }
 
     @ParameterizedTest
     @EnumSource
-    @Tag("release-versions")
     void so_do_the_tables_of_the_releases_between(Way first) throws Exception {
         assertUpgrades(List.of(FORMAT_3), first);
         assertUpgrades(Dumps.OLDER_FROM_FORMAT_5, first);
@@ -157,6 +157,7 @@ class MigrationWaysTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("sample")
     void each_way_refuses_until_the_old_instance_has_stopped(Way way) throws Exception {
         var sql = dumps.restore(FORMAT_4);
         sql.run("insert into tidings.outbox_relay values ('old', 'infinity')");

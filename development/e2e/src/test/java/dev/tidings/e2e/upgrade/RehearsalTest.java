@@ -55,6 +55,7 @@ class RehearsalTest {
     }
 
     @Test
+    @Tag("release-versions")
     void an_upgrade_needs_one_stop_and_continues_the_waiting_work() throws Exception {
         upgrade(Release.SIXTH);
     }

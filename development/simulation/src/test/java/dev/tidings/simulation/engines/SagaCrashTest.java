@@ -153,6 +153,7 @@ class SagaCrashTest {
     }
 
     @Test
+    @Tag("release-large")
     void external_effects_survive_every_crash_or_are_undone() throws Exception {
         tell(TidingsTest.inMemory().interleavings(4).check(schedule -> elsewhere(schedule, ofSeconds(30))));
         tell(TidingsTest.inMemory().interleavings(4).check(schedule -> elsewhere(schedule, Duration.ofMillis(400))));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("faults")
+@Tag("release-tools")
 class CrashMatrixTest {
 
     private static final String QUEUE = "greeter.queue";
@@ -53,6 +53,7 @@ class CrashMatrixTest {
     }
 
     @Test
+    @Tag("sample")
     void a_handler_publishes_once_despite_all_mishaps() throws Exception {
         long began = System.nanoTime();
         int schedules = TidingsTest.inMemory()
@@ -139,6 +140,7 @@ class CrashMatrixTest {
     }
 
     @Test
+    @Tag("sample")
     void a_repeated_external_effect_is_found() throws Exception {
         assertThatThrownBy(() -> crashes.check(CrashMatrixTest::countsOutsideTheTransaction))
                 .isInstanceOf(AssertionError.class)

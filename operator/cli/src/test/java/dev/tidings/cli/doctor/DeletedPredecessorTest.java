@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A person deletes a failed message by SQL while no service runs. */
 @ExtendWith(Parts.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class DeletedPredecessorTest {
 
     @Test

@@ -14,7 +14,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Each test has its own database, because the doctor would find these queues in other tests. */
 @ExtendWith(Parts.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class PostgresQueuesTest {
 
     private final PGSimpleDataSource source = new PGSimpleDataSource();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(Parts.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class RecordedQueuesTest {
 
     @EventType("mayfly.hatched")

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Work that waits for a person, or that no service processes. */
 @ExtendWith(Parts.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class StandstillFindingsTest {
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestConsole.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class ActivityPagesTest {
 
     private static final String MARKUP = "<b id=x>bold</b>";

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(TestConsole.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class NarrowedListsTest {
 
     @Test

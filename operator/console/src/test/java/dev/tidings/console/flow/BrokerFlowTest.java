@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("faults")
+@Tag("release-large")
 @ExtendWith(TestConsole.Extension.class)
 class BrokerFlowTest {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestConsole.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class FlowPagesTest {
 
     private static final String MAILS = "flow/queue?service=orders&queue=mails.queue";

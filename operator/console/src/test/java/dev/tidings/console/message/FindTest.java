@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestConsole.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class FindTest {
 
     private static final String ADA = "{\"email\": \"Ada@example.org\"}";

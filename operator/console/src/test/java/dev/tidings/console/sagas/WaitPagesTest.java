@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestConsole.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class WaitPagesTest {
 
     @EventType("order.placed")

@@ -60,7 +60,6 @@ class BorrowedSessionsTest implements StoreContract {
     }
 
     @Test
-    @Tag("sample")
     void a_crash_matrix_returns_its_sessions_unchanged() throws Exception {
         TidingsTest.on(sessions.dataSource(), pool -> PostgresStore.of(pool, schema.name()))
                 .lots(0)

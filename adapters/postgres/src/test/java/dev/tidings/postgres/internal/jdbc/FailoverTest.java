@@ -77,6 +77,7 @@ public class FailoverTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("release-large")
     void all_events_leave_in_order_after_a_crash_has_lost_asynchronous_commits(boolean onlyRelays) throws Exception {
         if (onlyRelays) servers.onPrimary(OnlyRelays.script("tidings"));
         servers.onPrimary("alter system set wal_writer_delay = '10s'");
@@ -144,6 +145,7 @@ public class FailoverTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("release-large")
     void a_running_service_follows_a_move_that_copies_no_sequences(boolean onlyRelays) throws Exception {
         if (onlyRelays) servers.onPrimary(OnlyRelays.script("tidings"));
         try (var mover = Mover.projecting(servers.pool(TO_PRIMARY))) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Handlers whose own failures look like an outage of the database. */
-@Tag("faults")
+@Tag("release-large")
 class FalseOutageTest {
 
     private static final String QUEUE = "moves.queue";
@@ -98,6 +98,7 @@ class FalseOutageTest {
     }
 
     @Test
+    @Tag("sample")
     void a_local_step_that_always_ends_its_session_uses_attempts() {
         var saga = Saga.named("move", 1, Move.class)
                 .startedBy(Moved.class, Moved::thing, moved -> new Move(moved.thing()))
@@ -124,6 +125,7 @@ class FalseOutageTest {
     }
 
     @Test
+    @Tag("sample")
     void a_database_that_reads_but_does_not_write_uses_no_attempt() throws SQLException {
         world.execute("""
             create function {schema}.refuse() returns trigger language plpgsql as $$

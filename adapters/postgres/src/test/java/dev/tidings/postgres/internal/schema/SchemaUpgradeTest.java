@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
 /** An upgrade under difficulties. Each test begins with the dump of format 1. */
-@Tag("faults")
+@Tag("release-versions")
 class SchemaUpgradeTest {
 
     private static final String ROWS = """
@@ -119,6 +119,7 @@ class SchemaUpgradeTest {
     }
 
     @Test
+    @Tag("sample")
     void a_killed_migration_changes_nothing_and_can_be_repeated() throws Exception {
         var before = world.texts(ROWS);
         whileItConverts("pg_terminate_backend(pg_backend_pid())");
@@ -189,6 +190,7 @@ class SchemaUpgradeTest {
     }
 
     @Test
+    @Tag("sample")
     void a_failure_of_a_later_migration_undoes_the_conversion() throws Exception {
         var before = world.texts(ROWS);
         world.execute("create table {schema}.personal_key ()");
@@ -210,6 +212,7 @@ class SchemaUpgradeTest {
     }
 
     @Test
+    @Tag("sample")
     void the_conversion_keeps_grants_and_protects_the_functions_of_the_owner() throws Exception {
         world.execute("grant select on {schema}.saga to pg_monitor");
 
@@ -222,6 +225,7 @@ class SchemaUpgradeTest {
 
     @ParameterizedTest
     @CsvSource({"DEPARTURE,DEPARTURE", "REPLY,REPLY", "TIMEOUT,REMINDER", "NEXT_ATTEMPT,NEXT_ATTEMPT"})
+    @Tag("sample")
     void each_part_of_a_sagas_progress_is_converted(String waitedFor, String waitsFor) throws Exception {
         world.execute("""
             update {schema}.saga set progress = 'true 1000000000000000001 ''a+%2B%00%C3%BC ''

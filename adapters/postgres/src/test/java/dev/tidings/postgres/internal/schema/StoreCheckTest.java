@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** At the start, an unusable store is an error that says what to do. */
-@Tag("faults")
+@Tag("release-large")
 class StoreCheckTest {
 
     @RegisterExtension
@@ -58,6 +58,7 @@ class StoreCheckTest {
     }
 
     @Test
+    @Tag("sample")
     void the_start_names_the_missing_migrations() throws SQLException {
         for (int last = 1; last < MigrationScripts.LATEST; last++) {
             world.execute("drop schema {schema} cascade");
@@ -74,6 +75,7 @@ class StoreCheckTest {
     }
 
     @Test
+    @Tag("sample")
     void migrate_brings_older_tables_up_to_date() throws SQLException {
         world.execute("drop schema {schema} cascade");
         world.execute(scriptUpTo(4));

@@ -28,7 +28,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** The start on a schema without tables, beside other instances and after earlier ones. */
-@Tag("faults")
+@Tag("release-large")
 class FirstStartTest {
 
     @RegisterExtension
@@ -40,7 +40,6 @@ class FirstStartTest {
     }
 
     @Test
-    @Tag("release-large")
     void another_instance_creates_the_tables_if_the_first_freezes() {
         var frozen = overtakenAt("create table inbox");
 

@@ -23,7 +23,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** How the store gets its tables in an application without Flyway. */
-@Tag("faults")
+@Tag("release-large")
 class WithoutFlywayTest {
 
     private static final int FORMAT_2 = 14;
@@ -46,6 +46,7 @@ class WithoutFlywayTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, FORMAT_2})
+    @Tag("sample")
     void startup_creates_or_updates_the_tables(int version) {
         migrateTo(version);
 
@@ -110,6 +111,7 @@ class WithoutFlywayTest {
     }
 
     @Test
+    @Tag("sample")
     void dropped_tables_are_not_replaced_by_empty_ones() {
         database.run(Migrations.script("tidings"));
         database.run("drop table tidings." + String.join(", tidings.", StoreInspection.tables()) + " cascade");

@@ -43,7 +43,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The application's pool, with its size and its settings. */
-@Tag("faults")
+@Tag("release-large")
 class SharedPoolTest {
 
     private static final int MESSAGES = 300;
