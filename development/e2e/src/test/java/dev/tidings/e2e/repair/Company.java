@@ -228,8 +228,12 @@ final class Company implements AutoCloseable {
                     .startTimeout(Patience.OF_CONTRACTS)
                     .broker(brokers.get())
                     .format(CloudEventsJson.format())
-                    .store(PostgresStore.of(pool))
+                    .store(store())
                     .types(Placed.class, Billed.class);
+        }
+
+        PostgresStore store() {
+            return PostgresStore.of(pool);
         }
 
         Tidings tidings() {

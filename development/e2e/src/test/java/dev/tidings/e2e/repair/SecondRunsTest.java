@@ -2,6 +2,7 @@ package dev.tidings.e2e.repair;
 
 import static dev.tidings.e2e.repair.Company.note;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +11,7 @@ import dev.tidings.CommandType;
 import dev.tidings.EventType;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
+import dev.tidings.Pauses;
 import dev.tidings.PublishOptions;
 import dev.tidings.ReplyType;
 import dev.tidings.Subscription;
@@ -21,8 +23,10 @@ import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.operations.audit.Settlements;
+import dev.tidings.operations.subscription.Repair;
 import dev.tidings.operations.subscription.Seek;
 import dev.tidings.saga.Saga;
+import dev.tidings.testkit.internal.simulation.ForwardingStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,6 +57,7 @@ class SecondRunsTest {
     Stream<DynamicTest> work_runs_again() {
         return new Cases()
                 .add("after a long step back, a queue waits for a repair", SecondRunsTest::longStepBack)
+                .add("a repair counts although a round of healing is under way", SecondRunsTest::repairDuringRound)
                 .add("a fixed handler runs again in order, and knows it", SecondRunsTest::seekAgain)
                 .add("restored sagas charge once, and no deadline overtakes their replies", SecondRunsTest::sagas)
                 .add("ids are the same in a batch, after a savepoint and after a rename", SecondRunsTest::renamed)
@@ -164,6 +169,47 @@ class SecondRunsTest {
         billing.awaitEachOnceInOrder(50);
         assertThat(again).hasValue(30);
         assertThat(company.audit().isProven()).isTrue();
+    }
+
+    private static void repairDuringRound(Company company) throws Exception {
+        var handler = Subscription.of(BILLING)
+                .on(Placed.class, (message, tx) -> note(tx, message.data().number()));
+        var billing = company.open(BILLING, handler);
+        var shop = company.open("shop", builder -> builder);
+        shop.place(0, 2);
+        billing.awaitCursor(BILLING);
+        billing.backUp();
+        shop.place(2, 5);
+        awaitNoted(shop, BILLING);
+        billing.restore();
+        billing.ageBackup(BILLING, Duration.ofHours(1));
+        var store = billing.store();
+        var pauses = new Pauses() {
+            @Override
+            public List<Pause> list() {
+                return store.parts().pauses().list();
+            }
+
+            @Override
+            public boolean pause(String queue, String why) {
+                assertThatNoException().isThrownBy(() -> new Repair(billing.service(), queue).run("ada", "a restore"));
+                return store.parts().pauses().pause(queue, why);
+            }
+
+            @Override
+            public boolean resume(String queue) {
+                return store.parts().pauses().resume(queue);
+            }
+        };
+
+        billing.deploy(builder -> builder.subscribe(handler).store(new ForwardingStore(store) {
+            @Override
+            public Pauses pauses() {
+                return pauses;
+            }
+        }));
+
+        billing.awaitEachOnceInOrder(5);
     }
 
     private static void seekAgain(Company company) throws Exception {

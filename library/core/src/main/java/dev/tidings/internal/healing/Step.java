@@ -165,7 +165,7 @@ final class Step {
                 .count();
     }
 
-    private void pause(long repeats) {
+    private void pause(long repeats) throws SQLException {
         var repair = "tidings repair " + queue + " --yes";
         var why = QueueCursors.REPEATS
                 + (hasGoneBack()
@@ -174,7 +174,12 @@ final class Step {
                         : ", because messages have left the broker while the service was stopped. If another program has"
                                 + " handled them, run: tidings subscriptions seek " + queue + " --to now --yes."
                                 + " Otherwise run: " + repair);
-        if (parts.store().pauses().pause(queue, why)) log.error("queue {} has paused itself: {}", queue, why);
+        if (!parts.store().pauses().pause(queue, why)) return;
+        // A repair that has come since the ask has ended only the earlier pause.
+        var now = parts.store().cursors().read().of(queue);
+        if (now != null && !now.state().consent().equals(state.consent()))
+            parts.store().pauses().resume(queue);
+        else log.error("queue {} has paused itself: {}", queue, why);
     }
 
     private void storeBodies(FetchedMessages store) throws SQLException {
