@@ -10,7 +10,6 @@ import dev.tidings.postgres.fixtures.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -89,7 +88,7 @@ class OldSnapshotTest {
         var pages = "select pg_stat_get_blocks_fetched('{schema}.outbox'::regclass)"
                 + " + pg_stat_get_blocks_fetched('{schema}.outbox_pkey'::regclass)";
         long before = reported(pages);
-        try (var mover = new Mover(world.store(), UnaryOperator.identity())) {
+        try (var mover = new Mover(world.store(), builder -> builder.owner("urn:tidings:test"))) {
             mover.publish(1, 10);
             await().until(() -> mover.heard().size() == 10);
         }

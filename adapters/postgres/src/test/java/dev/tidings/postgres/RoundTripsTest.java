@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The round trips to the database on each path, as docs/capacity.md lists them. Each count includes one
  * statement of the application, unless the test says otherwise.
  */
-@Tag("faults")
+@Tag("release-large")
 class RoundTripsTest {
 
     private static final String QUEUE = "moves.queue";
@@ -149,7 +149,7 @@ class RoundTripsTest {
     }
 
     @Test
-    void a_start_needs_two_to_compare_its_record_and_one_to_look_for_repairs() throws Exception {
+    void a_start_needs_three_to_compare_its_owner_and_record_and_one_to_look_for_repairs() throws Exception {
         var pool = world.pool(own -> own.addDataSourceProperty("socketFactory", RoundTrips.class.getName()));
         var store = PostgresStore.of(pool, world.schema());
         var withoutPast = new ForwardingStore(store) {
@@ -166,7 +166,7 @@ class RoundTripsTest {
             }
         };
 
-        assertThat(ofStartWith(store)).isEqualTo(ofStartWith(withoutPast) + 2 + 1);
+        assertThat(ofStartWith(store)).isEqualTo(ofStartWith(withoutPast) + 3 + 1);
     }
 
     private long ofStartWith(Store store) throws Exception {

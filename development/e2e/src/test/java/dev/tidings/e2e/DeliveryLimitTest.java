@@ -222,7 +222,7 @@ class DeliveryLimitTest {
     }
 
     private Subscription on(MessageHandler<UserCreated> handler) {
-        return Subscription.of(queue).on(UserCreated.class, handler);
+        return Subscription.of(queue).formerly().on(UserCreated.class, handler);
     }
 
     private static List<Integer> upTo(int last) {
@@ -267,7 +267,10 @@ class DeliveryLimitTest {
                     .format(CloudEventsJson.format())
                     .store(store)
                     .subscribe(subscription)
-                    .subscribe(Subscription.of("second." + queue).atLeastOnce().on(EmailSent.class, (sent, tx) -> {}))
+                    .subscribe(Subscription.of("second." + queue)
+                            .formerly()
+                            .atLeastOnce()
+                            .on(EmailSent.class, (sent, tx) -> {}))
                     .build();
             instances.add(this);
             tidings.start();

@@ -102,7 +102,9 @@ class PausedSubscriptionTest {
         var tidings = start(received);
         applications.start(application -> application
                 .store(store)
-                .subscribe(Subscription.of("other.queue").on(UserCreated.class, (message, tx) -> other.add(message))));
+                .subscribe(Subscription.of("other.queue")
+                        .formerly()
+                        .on(UserCreated.class, (message, tx) -> other.add(message))));
         tidings.publisher().publish(new UserCreated("before", "ada@example.org"));
         take(received);
 

@@ -88,6 +88,7 @@ class ContextTest {
     @Test
     void a_message_is_not_lost_in_a_transaction_of_an_interceptor() {
         var berths = Subscription.of("berths.queue")
+                .formerly()
                 .retry(Backoff.none())
                 .on(ShipSighted.class, (message, tx) -> tx.publish(new LogWritten("berthed")));
         database.under(harbour.application(), 5)
@@ -164,6 +165,7 @@ class ContextTest {
         Subscription sightings(EntityManagerFactory factory) {
             EntityManager entities = SharedEntityManagerCreator.createSharedEntityManager(factory);
             return Subscription.of("marina.queue")
+                    .formerly()
                     .concurrency(1)
                     .batched(10)
                     .on(

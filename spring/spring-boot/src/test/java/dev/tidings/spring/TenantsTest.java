@@ -154,6 +154,7 @@ class TenantsTest {
     void the_retry_of_a_message_in_another_database_is_parked() {
         var calls = new AtomicInteger();
         var subscription = Subscription.of("acme.queue")
+                .formerly()
                 .retry(Backoff.fixed(Duration.ofMillis(20)).attempts(2))
                 .on(ShipSighted.class, (message, tx) -> {
                     if (calls.incrementAndGet() == 1) throw new IllegalStateException("once");
@@ -175,6 +176,7 @@ class TenantsTest {
     void a_schema_for_each_tenant_works_also_in_batches_and_other_databases_can_be_read() {
         var allSent = new CountDownLatch(1);
         var subscription = Subscription.of("north.queue")
+                .formerly()
                 .batched(5)
                 .concurrency(1)
                 .on(ShipSighted.class, (message, tx) -> {
@@ -268,7 +270,8 @@ class TenantsTest {
     @Test
     void work_without_a_tenant_is_parked_with_its_cause() {
         var once = Backoff.fixed(Duration.ofMillis(20)).attempts(1);
-        var subscription = Subscription.of("nobody.queue").retry(once).on(ShipLost.class, (message, tx) -> {});
+        var subscription =
+                Subscription.of("nobody.queue").formerly().retry(once).on(ShipLost.class, (message, tx) -> {});
         var projection = Projection.named("losses").retry(once).on(ShipLost.class, (event, tx) -> {});
         withoutDefaultTenant()
                 .withBean(Subscription.class, () -> subscription)

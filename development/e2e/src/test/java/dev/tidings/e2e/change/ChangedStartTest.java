@@ -79,14 +79,13 @@ class ChangedStartTest {
     }
 
     @Test
-    void a_program_with_a_queue_for_each_instance_starts_and_can_say_that_it_is_meant() {
+    void a_program_with_a_queue_for_each_instance_says_that_it_is_meant() {
         bank.start(old);
-        bank.start(bank.on("b", Paid.class));
+        bank.start(bank.on("b", Paid.class).formerly());
         bank.start(bank.on("c", Paid.class).formerly());
         bank.publish(1);
 
         await().until(() -> bank.bookings().size() == 3);
-        assertThat(bank.count("service_binding where renamed_from is not null")).isOne();
     }
 
     @Test

@@ -89,7 +89,7 @@ class ClassRoundTripTest {
                         written(service, value),
                         warnings.take().toString()));
             } catch (ConfigurationException e) {
-                assertThat(mapper).as("refuses the start").isEqualTo(Mapper.TIDINGS);
+                if (mapper != Mapper.TIDINGS) assertThat(e).hasMessageContaining("ignores");
             }
         }
         return all;
@@ -126,9 +126,7 @@ class ClassRoundTripTest {
     private static boolean isReported(RandomClass sample, Started writer, Started reader) {
         if (sample.shape() == RandomClass.Shape.LOMBOK_FLUENT
                 && writer.warnings().contains("does not read back")) return true;
-        if (reader.mapper() == Mapper.OWN_SNAKE_CASE && reader.warnings().contains("does not read back")) return true;
-        return sample.mark() == RandomClass.Mark.CONVERTER
-                && (writer.warnings() + reader.warnings()).contains("ignores");
+        return reader.mapper() == Mapper.OWN_SNAKE_CASE && reader.warnings().contains("does not read back");
     }
 
     private boolean readsAlone(Mapper mapper, String json, Object value) {

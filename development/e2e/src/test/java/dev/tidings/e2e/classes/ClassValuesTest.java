@@ -39,7 +39,6 @@ class ClassValuesTest {
     @RegisterExtension
     final Warnings warnings = new Warnings();
 
-    @JsonNaming(SnakeCaseStrategy.class)
     public static class Order {
         public @Nullable String orderId;
         public long totalCents;
@@ -59,21 +58,25 @@ class ClassValuesTest {
                 .hasMessageNotContainingAny("o-1", "1990", "ada");
     }
 
-    @Test
-    void names_of_the_other_jackson_are_refused_in_both_directions() {
-        var old = handling(Order.class, JACKSON_2);
-        var boot = handling(Order.class, BOOT_4);
+    @JsonNaming(SnakeCaseStrategy.class)
+    public static class NamedOrder extends Order {}
 
-        assertRefused(boot, old.write(order()), "Order.orderId", "order_id");
-        assertRefused(old, boot.write(order()), "Order.orderId");
+    @Test
+    void other_names_are_refused_in_both_directions() {
+        var old = handling(NamedOrder.class, JACKSON_2);
+
+        assertRefused(
+                handling(Order.class, BOOT_4),
+                old.write(old.read("{\"order_id\":\"o-1\"}")),
+                "Order.orderId",
+                "order_id");
+        assertRefused(old, handling(Order.class, BOOT_4).write(order()), "Order.orderId");
     }
 
     @Test
-    void services_that_all_ignore_an_annotation_work_with_one_warning() {
-        var boot = handling(Order.class, BOOT_4);
-
-        assertThat(boot.read(boot.write(order()))).usingRecursiveComparison().isEqualTo(order());
-        assertThat(warnings.take()).singleElement().asString().contains("Order", JsonNaming.class.getName());
+    void an_annotation_of_the_other_jackson_fails_the_start() {
+        assertThatThrownBy(() -> handling(NamedOrder.class, BOOT_4))
+                .hasMessageContainingAll("NamedOrder", "JsonNaming", "Jackson 3 ignores");
     }
 
     @Test

@@ -22,6 +22,7 @@ final class SpringDepot {
     static ConfigurableApplicationContext start(Depot depot, List<Class<?>> beans, String... more) {
         var properties = new ArrayList<>(List.of(
                 "spring.application.name=" + depot.name,
+                "tidings.owner=urn:test:depot",
                 "management.otlp.metrics.export.enabled=false",
                 "management.tracing.export.enabled=false",
                 "management.logging.export.enabled=false",

@@ -40,7 +40,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import tools.jackson.databind.JsonNode;
 
 /** The job, the service, the autoscaler's query and the audit, each with the settings and the role of its manifest. */
-@Tag("faults")
+@Tag("release-large")
 @EnabledIf("hasPostgresql")
 class DeploymentTest {
 

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.Command;
 import dev.tidings.CommandType;
 import dev.tidings.Subscription;
 import dev.tidings.deadletter.UnhandledFilter;
@@ -37,7 +38,7 @@ class LossesTest {
     private static final String MAILS = "healed-mails";
 
     @CommandType("card.charge")
-    record Charge(int number) {}
+    record Charge(int number) implements Command<Void> {}
 
     @TestFactory
     @Tag("faults")

@@ -76,8 +76,9 @@ class RestraintTest {
 
     private static void twoStores(Company company) {
         new Vhost(company, ".*");
-        var first = company.open("first", noting(MAILS).ordered(Ordering.NONE));
-        var second = company.open("second", noting(MAILS).ordered(Ordering.NONE));
+        var mails = noting(MAILS).ordered(Ordering.NONE);
+        var first = company.open("first", builder -> builder.owner("mails").subscribe(mails));
+        var second = company.open("second", builder -> builder.owner("mails").subscribe(mails));
         var witness = company.open("witness", noting("witness"));
         company.open("shop", builder -> builder).place(0, 40);
 

@@ -274,7 +274,7 @@ class ExistingQueuesTest {
                 .existingExchanges("crm");
         // end
         return Tidings.builder()
-                .source("urn:test:billing")
+                .source("urn:tidings:app:billing")
                 .broker(broker.confirmTimeout(Patience.OF_CONTRACTS).build())
                 .format(CloudEventsJson.format());
     }

@@ -21,7 +21,7 @@ class ChangeTortureTest {
     private static final Step REMOVAL = new Step(Change.REMOVE_HANDLER, Rollout.ROLLING, false);
 
     @Test
-    @Tag("faults")
+    @Tag("release-large")
     void each_event_takes_effect_once_through_changes_and_their_remedies(@TempDir Path directory) throws Exception {
         var split = new Step(Change.SPLIT, Rollout.RESTART, false);
         var merge = new Step(Change.MERGE, Rollout.ABORTED, false);

@@ -53,7 +53,6 @@ class CrashMatrixTest {
     }
 
     @Test
-    @Tag("sample")
     void a_handler_publishes_once_despite_all_mishaps() throws Exception {
         long began = System.nanoTime();
         int schedules = TidingsTest.inMemory()

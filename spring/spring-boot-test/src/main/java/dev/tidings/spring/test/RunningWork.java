@@ -43,12 +43,15 @@ final class RunningWork {
     /**
      * Returns the newest exception that a stored failure describes, because the store keeps only its text.
      *
-     * @param text names the class of the exception, and perhaps quotes its message
+     * @param text names the class of the exception, and quotes its message without the values of the event
+     * @param taken the exceptions of other failures, whose texts may be equal
      */
     @Nullable
-    Throwable describedBy(String text) {
+    Throwable describedBy(String text, List<Throwable> taken) {
         var ofClass = withCauses().stream()
                 .filter(each -> text.contains(each.getClass().getName()))
+                .filter(each ->
+                        taken.stream().noneMatch(other -> other.toString().equals(each.toString())))
                 .toList();
         return ofClass.stream()
                 .filter(each -> text.contains(String.valueOf(each.getMessage())))

@@ -49,8 +49,8 @@ final class Settling {
         if (failures.isEmpty()) return;
         var causes = new ArrayList<Throwable>();
         for (var failure : failures) {
-            var cause = work.describedBy(failure.text());
-            if (cause != null && !causes.contains(cause)) causes.add(cause);
+            var cause = work.describedBy(failure.text(), causes);
+            if (cause != null) causes.add(cause);
         }
         var error = new AssertionError(
                 "Not all was handled:" + lines(failures), causes.isEmpty() ? null : causes.getFirst());

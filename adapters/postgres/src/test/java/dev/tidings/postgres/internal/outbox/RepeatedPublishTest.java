@@ -148,8 +148,10 @@ class RepeatedPublishTest {
     @Test
     void one_source_and_id_is_one_message_whatever_its_time_type_or_data() {
         var publisher = world.start(this::subscribed).publisher();
-        var other = world.start(
-                application -> application.source("urn:tidings:other").types(Moved.class));
+        var other = world.start(application -> application
+                .source("urn:tidings:other")
+                .owner("urn:tidings:test")
+                .types(Moved.class));
 
         publisher.publish(CHAIR, sameId);
         publisher.publish(CHAIR, sameId.time(Instant.now().minus(Duration.ofDays(2))));

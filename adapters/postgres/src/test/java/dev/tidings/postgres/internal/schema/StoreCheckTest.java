@@ -58,7 +58,6 @@ class StoreCheckTest {
     }
 
     @Test
-    @Tag("sample")
     void the_start_names_the_missing_migrations() throws SQLException {
         for (int last = 1; last < MigrationScripts.LATEST; last++) {
             world.execute("drop schema {schema} cascade");

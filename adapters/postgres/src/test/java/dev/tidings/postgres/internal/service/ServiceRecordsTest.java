@@ -166,7 +166,7 @@ class ServiceRecordsTest {
                     .format(CloudEventsJson.format())
                     .store(world.store());
             try (var instance = builder.subscribe(wishes("all"))
-                    .subscribe(wishes("only" + version))
+                    .subscribe(wishes("only" + version).formerly())
                     .build()) {
                 instance.start();
             }

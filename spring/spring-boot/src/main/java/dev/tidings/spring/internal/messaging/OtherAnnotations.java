@@ -7,14 +7,13 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 
 /** The annotations of other libraries that do not work on a {@code Subscribe} method as they do on a listener. */
 record OtherAnnotations(Method method, Class<?> beanClass) {
     /** @throws ConfigurationException if messages would miss the method, reach it twice, or reach it unchecked */
-    void check(Object bean, boolean mayListen) {
+    void check(Object bean) {
         var bulkhead = find("io.github.resilience4j.bulkhead.annotation.Bulkhead");
         if (AopUtils.isAopProxy(bean)) {
             if (has("org.springframework.cache.annotation.Cacheable"))
@@ -27,8 +26,7 @@ record OtherAnnotations(Method method, Class<?> beanClass) {
                 throw refusal("a @Bulkhead with its own threads. Remove it, and set the subscription's concurrency");
         }
         if (has("org.springframework.amqp.rabbit.annotation.RabbitListener")
-                || has("org.springframework.kafka.annotation.KafkaListener")
-                || (!mayListen && has(EventListener.class.getName())))
+                || has("org.springframework.kafka.annotation.KafkaListener"))
             throw refusal(
                     "the annotation of a Spring listener. Its calls bypass the inbox, so an event could take effect"
                             + " twice. Move that annotation to a method of its own, or remove it");

@@ -8,7 +8,6 @@ import dev.tidings.Transaction;
 import dev.tidings.internal.records.RecordAdvice;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spring.Subscribe;
-import dev.tidings.spring.internal.properties.TidingsProperties;
 import dev.tidings.spring.internal.transaction.AspectWatch;
 import dev.tidings.spring.internal.transaction.DatabaseSelection;
 import java.lang.reflect.InvocationTargetException;
@@ -122,9 +121,7 @@ public final class SubscribeMethod implements MethodHandler {
     /** @throws ConfigurationException if a proxy hides the method */
     void requireReachable() {
         var bean = beans.getBean(beanName);
-        boolean isLocal = beans.getBean(TidingsProperties.class).localEvents().stream()
-                .anyMatch(each -> each.isAssignableFrom(type()));
-        new OtherAnnotations(method, beanClass).check(bean, isLocal || beans.containsBean("tidingsSpringEvents"));
+        new OtherAnnotations(method, beanClass).check(bean);
         AspectWatch.addTo(bean, true);
         watched = bean;
         try {

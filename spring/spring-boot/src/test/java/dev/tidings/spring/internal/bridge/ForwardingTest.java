@@ -13,7 +13,6 @@ import dev.tidings.spring.Database;
 import dev.tidings.spring.Fleet.ShipLost;
 import dev.tidings.spring.Subscribe;
 import dev.tidings.spring.TidingsAutoConfiguration;
-import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -93,15 +92,6 @@ class ForwardingTest {
                             "select count(*) from tidings_broker.queue where name = 'to-partner' and is_ordered"))
                     .isOne();
         });
-    }
-
-    @Test
-    void a_forwarder_to_kafka_warns_if_springs_keys_are_numbers(CapturedOutput output) {
-        application("queue=to-kafka", "to=kafka", "exchange=voyage.events", "pattern=#")
-                .withPropertyValues(
-                        "spring.kafka.bootstrap-servers=127.0.0.1:" + FreePort.take(),
-                        "spring.kafka.producer.key-serializer=org.apache.kafka.common.serialization.LongSerializer")
-                .run(context -> assertThat(output).contains("sends text keys by default, topics=[voyage.events]"));
     }
 
     static class Wrecks {

@@ -43,6 +43,7 @@ class ReleasedTablesTest {
         database.run("insert into tidings.outbox_relay values ('old', 'infinity')");
 
         database.under(harbour.application(), 4)
+                .withPropertyValues("tidings.owner=urn:tidings:depot")
                 .run(context ->
                         assertThat(context).getFailure().hasMessageContaining("Stop all instances of the service"));
 
@@ -104,6 +105,7 @@ class ReleasedTablesTest {
 
     private void assertStartsWithAllSagas() {
         database.under(harbour.application(), 4)
+                .withPropertyValues("tidings.owner=urn:tidings:depot")
                 .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(database.count("select count(distinct saga) from tidings.saga_step"

@@ -115,7 +115,7 @@ class CommitPropertyTest {
     private void inPlainJava(Style style, Subscription alone, Subscription together) {
         try (var pool = database.pool(POOL);
                 var tidings = Tidings.builder()
-                        .source("urn:test:programs")
+                        .source("urn:tidings:app:harbour")
                         .broker(harbour.broker().connect())
                         .format(CloudEventsJson.format())
                         .store(PostgresStore.of(pool).migrate())
