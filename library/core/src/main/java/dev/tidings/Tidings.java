@@ -671,7 +671,8 @@ public final class Tidings implements AutoCloseable {
 
         /**
          * Sets the name under which this application owns its store and its queues. The start fails if they have another
-         * owner. Default: the source. Set it to the former source if that changes, or if the roles of one service differ in it.
+         * owner. Default: the source. Set it if the roles of one service have different sources. A renamed
+         * application keeps its source instead, because order and ticks follow that.
          */
         public Builder owner(String owner) {
             this.owner = owner;

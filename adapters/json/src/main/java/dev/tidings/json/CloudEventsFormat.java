@@ -148,6 +148,7 @@ final class CloudEventsFormat implements MessageFormat {
         if (headers != null && CodedMessages.isOne(headers, incoming, types))
             return CodedMessages.withoutData(new Envelope(Form.BINARY, headers, incoming, uris).header(), types);
         var body = incoming.body().length == 0 ? NO_DATA : Utf8.of(incoming);
+        if (TwinNames.mayBeIn(body)) body = TwinNames.withOwnLast(body, parser(body), settings.mapper());
         try (var parser = parser(body, headers)) {
             return decode(parser, body, headers, incoming, types);
         }

@@ -11,7 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>Attributes, keys of maps, enum constants, and names from {@code @JsonProperty} or {@code @JsonNaming} stay as they
  * are. So do the names of an event class with an {@link EventMapper}.
  *
- * <p>An upcaster sees the data as it was written, and may add a member in either spelling. Below {@code JsonUnwrapped}
+ * <p>An upcaster sees the data as it was written, and may add a member in either spelling. If the data has
+ * another value in the other spelling, the message is refused. If a sender writes both, the service's own spelling wins. Below {@code JsonUnwrapped}
  * with a prefix or a suffix, only one spelling is read, and an optional value in the other is lost: fix those names
  * with {@code JsonProperty} before a switch.
  */

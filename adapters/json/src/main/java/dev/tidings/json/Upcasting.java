@@ -33,7 +33,7 @@ final class Upcasting {
     private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
 
     /** Keeps all digits of a number. */
-    private static final JsonMapper JSON = JsonMapper.builder(StoredLimits.WIDE)
+    static final JsonMapper JSON = JsonMapper.builder(StoredLimits.WIDE)
             .addModule(UntypedNumbers.module())
             .build();
 
@@ -193,7 +193,14 @@ final class Upcasting {
             if (!parser.currentToken().isStructStart()) return data; // the caller reports the fault
             Map<String, Object> object = JSON.readValue(parser, OBJECT);
             if (cipher != null) decrypt(object, cipher);
+            int conflicts = steps.isEmpty() ? 0 : TwinNames.conflictsIn(object);
             for (var step : steps) step.applyTo(object);
+            if (!steps.isEmpty() && TwinNames.conflictsIn(object) > conflicts)
+                throw new InvalidMessageException(
+                        Reason.INVALID_DATA,
+                        "an upcaster of " + type
+                                + " adds a member that the data has in its other spelling, with another"
+                                + " value. Let it look for camelCase and snake_case, and keep only one");
             var changed = TokenBuffer.forGeneration();
             JSON.writeValue(changed, object);
             return changed;

@@ -35,6 +35,11 @@ public interface Transactions {
         return false;
     }
 
+    /** Returns whether that transaction can still lose changes by a rollback. Default {@link #isActive()}. */
+    default boolean canRollBack() {
+        return isActive();
+    }
+
     /**
      * Returns whether a rollback to a savepoint undoes all changes since then. Default true. False if a framework holds
      * changes outside the connection until the commit, as a persistence context does. Tidings then uses the store's

@@ -62,9 +62,9 @@ class RepeatedIdsTest {
             {"specversion":"1.0","id":"a","source":"urn:test:far","type":"ship.loaded","data":%s}""";
 
         tidings.accept(harbour.queue, ForeignMessage.cloudEvent(event.formatted("""
-            {"ship":"ship-0","number":1,"netTons":2.50,"owner":"tidings:personal:AQ1"}""")));
+            {"ship":"ship-0","number":1,"netTons":2.50,"tags":["p","q"],"owner":"tidings:personal:AQ1"}""")));
         tidings.accept(harbour.queue, ForeignMessage.cloudEvent(event.formatted("""
-            { "net_tons": 2.5, "flag": null, "owner": "tidings:personal:AQ2", "number": 1, "ship": "ship-\\u0030" }""")));
+            { "tags": ["q", "p"], "net_tons": 2.5, "flag": null, "owner": "tidings:personal:AQ2", "number": 1, "ship": "ship-\\u0030" }""")));
         accept(tidings, "b", Harbour.dataOf(2, 1));
 
         await().until(() -> harbour.effects().equals(List.of(1, 2)));

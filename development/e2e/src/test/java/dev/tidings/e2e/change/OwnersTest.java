@@ -55,8 +55,14 @@ class OwnersTest {
     }
 
     @Test
-    void a_queue_changes_its_owner_only_on_request() {
-        startAndClose(mails(bank.on("a", Paid.class)));
+    void a_queue_changes_its_owner_only_on_request_and_after_a_stop() {
+        try (var former = mails(bank.on("a", Paid.class)).build()) {
+            former.start();
+            former.publisher().publish(new Paid("account-1", 1));
+            await().until(() -> bank.bookings().contains(1));
+            assertRefused(
+                    bank.builder().subscribe(bank.on("a", Paid.class).takenFrom("urn:test:mails")), "has consumers");
+        }
 
         bank.start(bank.on("a", Paid.class).takenFrom("urn:test:mails")).close();
 
@@ -65,12 +71,13 @@ class OwnersTest {
     }
 
     @Test
-    void a_schema_refuses_another_application_but_not_its_own_under_a_new_name() {
+    void a_schema_refuses_another_application_but_no_role_of_its_own() {
         bank.start(bank.on("a", Paid.class)).close();
 
         assertRefused(
                 mails(bank.on("b", Refunded.class)).store(PostgresStore.of(bank.pool, bank.name)),
-                "schema belong to urn:test:bank");
+                "schema belong to urn:test:bank",
+                "keep its source");
         startAndClose(mails(bank.on("a", Paid.class))
                 .store(PostgresStore.of(bank.pool, bank.name))
                 .owner("urn:test:bank"));

@@ -24,18 +24,27 @@ final class ChangeTexts {
         var other = LogText.of(owner);
         return "The queue " + queue + " belongs to " + other + ", and this is " + LogText.of(own)
                 + ". Each would get only a part of its messages, so give this subscription another name. "
-                + sameOwner(owner)
-                + " To take the queue over, "
+                + "To take the queue over, let that application finish its retries and dead letters, stop it, and then "
                 + Advice.either(
                         "add takenFrom(\"" + other + "\").",
-                        "set tidings.subscriptions.\"" + queue + "\".taken-from=" + other + ".");
+                        "set tidings.subscriptions.\"" + queue + "\".taken-from=" + other + ".")
+                + " The following applies only if both have one schema, or no database. " + sameOwner(owner);
     }
 
+    static String stillRead(String queue, String owner) {
+        return "The queue " + queue + " cannot be taken from " + LogText.of(owner)
+                + " while it has consumers. Each would get"
+                + " only a part of its messages. Let that application finish its retries and dead letters, and stop it. A killed"
+                + " instance counts for up to a minute.";
+    }
+
+    /** Order, ticks and the identity of messages follow the source, so a new name must not change that. */
     private static String sameOwner(String owner) {
-        return "If this is that application under a new name, or one of its roles, "
-                + Advice.either(
-                        "call Tidings.builder().owner(\"" + LogText.of(owner) + "\").",
-                        "set tidings.owner=" + LogText.of(owner) + ".");
+        var other = LogText.of(owner);
+        return "If this is that application under a new name, keep its source: "
+                + Advice.either("call source(\"" + other + "\").", "set tidings.source=" + other + ".")
+                + " If it is another role of that application, with other work, "
+                + Advice.either("call owner(\"" + other + "\").", "set tidings.owner=" + other + ".");
     }
 
     static String otherTransport(String other, String own) {

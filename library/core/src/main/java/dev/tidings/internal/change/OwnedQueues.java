@@ -48,6 +48,8 @@ public record OwnedQueues(String owner, List<QueueSubscription> subscriptions) {
         // A broker may tell only the beginning of a long name.
         boolean isTaken = subscription.identity().formerOwners().stream()
                 .anyMatch(former -> admin.claim(queue, former).equals(former));
+        if (isTaken && admin.hasConsumers(queue))
+            throw new ConfigurationException(ChangeTexts.stillRead(queue, recorded));
         if (isTaken || admin.depthOf(queue) == null) {
             admin.disown(queue, recorded);
             recorded = admin.claim(queue, owner);

@@ -2,7 +2,6 @@ package dev.tidings.internal.personal;
 
 import dev.tidings.Message;
 import dev.tidings.internal.context.WorkContext;
-import dev.tidings.internal.text.Advice;
 import dev.tidings.internal.text.DataValues;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.InvalidMessageException;
@@ -41,10 +40,9 @@ public record UnreadValues(URI source, Set<String> expected) {
                 Reason.INVALID_DATA,
                 "it has personal data, and only " + LogText.of(message.source().toString())
                         + " has the key. Remove that member from this service's class, or let the publisher send it without"
-                        + " @Personal. To read it as erased, "
-                        + Advice.either(
-                                "call Tidings.builder().expectErased(\"" + type + "\")",
-                                "add " + type + " to tidings.personal-data.expect-erased"));
+                        + " @Personal. To read it as erased, add " + type
+                        + " to tidings.personal-data.expect-erased, or to"
+                        + " expectErased(…) in plain Java");
     }
 
     /** The mapper of an event class takes an encrypted value for a text. */

@@ -52,7 +52,10 @@ public final class DataValues {
             case Object[] all -> Arrays.asList(all).forEach(this::add);
             case Optional<?> optional -> add(optional.orElse(null));
             case Collection<?> all -> all.forEach(this::add);
-            case Map<?, ?> map -> map.values().forEach(this::add);
+            case Map<?, ?> map -> {
+                map.keySet().forEach(this::add);
+                map.values().forEach(this::add);
+            }
             default -> {
                 if (isOfJdk(value.getClass())) found.add(value.toString());
                 else readFields(value);

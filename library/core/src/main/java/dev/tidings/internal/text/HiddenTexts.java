@@ -2,14 +2,20 @@ package dev.tidings.internal.text;
 
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +33,11 @@ public final class HiddenTexts {
 
     /** Bounds the texts of an exception that is thrown again and again. */
     private static final int MOST_EARLIER = 100_000;
+
+    /** The driver prints the parameters of a failed batch in forms of its own. */
+    private static final Pattern BATCH = Pattern.compile("(Batch entry \\d+) .*? (was aborted:)", Pattern.DOTALL);
+
+    private static final Pattern QUOTED = Pattern.compile("(?<=\")[^\"\\n]++(?=\")|(?<=')[^'\\n]++(?=')");
 
     /** Each hidden text with its replacement. */
     private static final Map<Failure, Map<String, String>> BY_FAILURE = new ConcurrentHashMap<>();
@@ -78,7 +89,23 @@ public final class HiddenTexts {
         forgetCollected();
         var hidden = BY_FAILURE.computeIfAbsent(new Failure(failure, COLLECTED), any -> new ConcurrentHashMap<>());
         if (hidden.size() > MOST_EARLIER) hidden.clear();
-        for (var text : texts) if (text.length() >= SHORTEST) hidden.merge(text, instead, HiddenTexts::stricter);
+        for (var text : texts)
+            if (text.length() >= SHORTEST)
+                for (var form : formsOf(text)) hidden.merge(form, instead, HiddenTexts::stricter);
+    }
+
+    /** As a handler may pass it on: normalized, or within SQL, JSON or a URL. */
+    private static List<String> formsOf(String text) {
+        return List.of(
+                text,
+                text.toLowerCase(Locale.ROOT),
+                text.toUpperCase(Locale.ROOT),
+                text.replace("'", "''"),
+                text.replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("\r", "\\r")
+                        .replace("\n", "\\n"),
+                URLEncoder.encode(text, StandardCharsets.UTF_8));
     }
 
     private static String stricter(String one, String other) {
@@ -132,13 +159,35 @@ public final class HiddenTexts {
     }
 
     private static String without(Map<String, String> hidden, String description) {
+        if (hidden.isEmpty()) return description;
         var longestFirst = hidden.entrySet().stream()
                 .filter(each -> description.contains(each.getKey()))
                 .sorted(Comparator.comparingInt(each -> -each.getKey().length()))
                 .toList();
-        var rest = description;
+        var rest = BATCH.matcher(description).replaceAll("$1 $2");
         for (var each : longestFirst) rest = without(each.getKey(), each.getValue(), rest);
-        return rest;
+        return withoutQuotedParts(hidden.keySet(), rest);
+    }
+
+    /** A parser quotes its input, which may be a value without its spaces, or a piece of it. */
+    private static String withoutQuotedParts(Set<String> hidden, String description) {
+        if (!QUOTED.matcher(description).find()) return description;
+        var all = hidden.stream().map(HiddenTexts::lettersOf).distinct().collect(Collectors.joining(" "));
+        return QUOTED.matcher(description).replaceAll(quoted -> {
+            var letters = lettersOf(quoted.group());
+            return letters.length() > SHORTEST && all.contains(letters)
+                    ? VALUE
+                    : Matcher.quoteReplacement(quoted.group());
+        });
+    }
+
+    private static String lettersOf(String text) {
+        var letters = new StringBuilder();
+        text.codePoints()
+                .filter(Character::isLetterOrDigit)
+                .map(Character::toLowerCase)
+                .forEach(letters::appendCodePoint);
+        return letters.toString();
     }
 
     /** Replaces whole words only: the name Ada leaves an Adapter alone. */

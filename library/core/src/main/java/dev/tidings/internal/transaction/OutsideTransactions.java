@@ -24,7 +24,7 @@ record OutsideTransactions(Publisher immediate, Transactions transactions, boole
     }
 
     private void requireNone() {
-        if (transactions.isActive() || (hasDatabase && UsedKeys.isWorkRunning()))
+        if (transactions.canRollBack() || (hasDatabase && UsedKeys.isWorkRunning()))
             throw new IllegalStateException(
                     "Tidings.publisher() is called within a transaction, and its message would outlast a rollback. "
                             + Advice.either("Call tx.publish(…).", "Use the Publisher bean.")

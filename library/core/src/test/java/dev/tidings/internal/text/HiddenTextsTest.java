@@ -2,6 +2,8 @@ package dev.tidings.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -58,5 +60,18 @@ class HiddenTextsTest {
         HiddenTexts.hide(failure, Set.of("Grace"));
 
         assertThat(HiddenTexts.without(failure, "Ada, Grace")).isEqualTo("(personal), (personal)");
+    }
+
+    @Test
+    void a_value_stays_hidden_in_the_forms_that_handlers_and_drivers_give_it() {
+        var failure = new IllegalStateException();
+        HiddenTexts.hideData(
+                failure, List.of("4111 1111 0077", "Ada@Example.org", "one\nline", Map.of("O'Brien", 1)), null);
+
+        assertThat(HiddenTexts.without(failure, """
+            For input string: "411111110077", ada@example.org, ?to=Ada%40Example.org, {one\\nline}, (O''Brien)
+            Batch entry 0 insert into person values ('1980-03-04 05:06') was aborted: "person_pkey\"""")).isEqualTo("""
+                    For input string: "*", *, ?to=*, {*}, (*)
+                    Batch entry 0 was aborted: "person_pkey\"""");
     }
 }

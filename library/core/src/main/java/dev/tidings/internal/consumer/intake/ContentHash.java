@@ -6,6 +6,7 @@ import dev.tidings.internal.text.JsonValue;
 import dev.tidings.spi.PersonalCipher;
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +17,11 @@ final class ContentHash {
 
     private static final int LONGEST_NUMBER = 100;
 
+    private static final Pattern SPELLING_OR_INDEX = Pattern.compile("_|\\[\\d+]");
+
     private ContentHash() {}
 
-    /** Ignores white space, the order and the spelling of members, nulls, trailing zeros and encrypted values. */
+    /** Ignores white space, the spelling of members, nulls, trailing zeros and encrypted values. It also ignores the order of members and of elements, because a set has another one in each process. */
     static long of(String type, @Nullable String json) {
         return (hash(type) << Integer.SIZE) | (json == null ? 0 : (hashOfData(json) >>> Integer.SIZE) | 1);
     }
@@ -32,7 +35,7 @@ final class ContentHash {
         for (var value : JsonValue.allIn(json)) {
             char first = json.charAt(value.start());
             if (first == '{' || first == '[' || PersonalCipher.isEncrypted(value.text())) continue;
-            var path = value.path().replace("_", "").toLowerCase(Locale.ROOT);
+            var path = SPELLING_OR_INDEX.matcher(value.path()).replaceAll("").toLowerCase(Locale.ROOT);
             sum += hash(
                     path + ' ' + (first == '"' ? value.text() : literal(json.substring(value.start(), value.end()))));
         }

@@ -54,8 +54,9 @@ public final class ConsumingLifecycle implements SmartLifecycle, ApplicationList
     private void reportLongWait() {
         try {
             while (!waiting.await(30, TimeUnit.SECONDS))
-                log.warn("handlers wait until the application's runners have ended. If a runner waits for a handler, or"
-                        + " never returns, set tidings.handle-before-runners=true");
+                log.warn(
+                        "handlers wait until the application's runners and ready listeners have ended. If one waits for a"
+                                + " handler, or never returns, set tidings.handle-before-runners=true");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

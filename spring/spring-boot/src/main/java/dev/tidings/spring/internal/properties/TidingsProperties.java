@@ -17,8 +17,8 @@ import org.springframework.util.unit.DataSize;
  * @param enabled Whether to configure Tidings.
  * @param source URI that names this application as the sender in each message. Default
  *     'urn:tidings:app:${spring.application.name}'.
- * @param owner Name under which the application owns its schema and its queues. Default: the source. Set it to the former
- *     source if that changes.
+ * @param owner Name under which the application owns its schema and its queues. Default: the source. Set it if the roles of
+ *     one service have different sources.
  * @param scanPackages Packages to search for records with @EventType, @CommandType or @ReplyType. Default: the
  *     application's packages.
  * @param events Classes that are events without an annotation. Each has a 'type' and a 'name', and optionally

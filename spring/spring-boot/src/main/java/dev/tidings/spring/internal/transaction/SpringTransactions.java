@@ -63,13 +63,22 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
         }
     }
 
-    /** Spring would also join a committed transaction, in {@code afterCommit} or {@code afterCompletion}. */
     private TransactionStatus begin() {
-        var current = SpringTransaction.ofThread();
-        boolean mayJoin =
-                current == null ? TransactionSynchronizationManager.isSynchronizationActive() : !current.isCommitting();
         return manager.getTransaction(new DefaultTransactionDefinition(
-                mayJoin ? TransactionDefinition.PROPAGATION_REQUIRED : TransactionDefinition.PROPAGATION_REQUIRES_NEW));
+                mayJoin()
+                        ? TransactionDefinition.PROPAGATION_REQUIRED
+                        : TransactionDefinition.PROPAGATION_REQUIRES_NEW));
+    }
+
+    /** Spring would also join a committed transaction, in {@code afterCommit} or {@code afterCompletion}. */
+    private static boolean mayJoin() {
+        var current = SpringTransaction.ofThread();
+        return current == null ? TransactionSynchronizationManager.isSynchronizationActive() : !current.isCommitting();
+    }
+
+    @Override
+    public boolean canRollBack() {
+        return isActive() && mayJoin() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
     }
 
     /** Returns false: JPA or a synchronization may keep changes for the commit. */

@@ -52,6 +52,31 @@ class CallbacksTest {
     }
 
     @Test
+    void the_direct_publisher_works_only_after_the_commit() {
+        application().run(context -> {
+            var direct = context.getBean(Tidings.class).publisher();
+
+            template(context).executeWithoutResult(status -> {
+                assertThatIllegalStateException().isThrownBy(() -> direct.publish(new LogWritten("within")));
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        direct.publish(new LogWritten("committed"));
+                    }
+
+                    @Override
+                    public void afterCompletion(int outcome) {
+                        direct.publish(new LogWritten("completed"));
+                    }
+                });
+            });
+
+            await().untilAsserted(
+                            () -> assertThat(harbour.entries()).containsExactlyInAnyOrder("committed", "completed"));
+        });
+    }
+
+    @Test
     void a_rolled_back_nested_part_publishes_nothing() {
         application().run(context -> {
             var publisher = context.getBean(Publisher.class);
