@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tidings.EventType;
 import dev.tidings.Limits;
+import dev.tidings.MessageProperties;
 import dev.tidings.Upcaster;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
-import dev.tidings.spi.MessageProperties;
 import dev.tidings.spi.MessageTypes;
 import java.util.List;
 import java.util.Map;

@@ -12,6 +12,7 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
 import dev.tidings.postgres.PostgresStore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -56,10 +57,12 @@ class OwnersTest {
 
     @Test
     void a_queue_changes_its_owner_only_on_request_and_after_a_stop() {
-        try (var former = mails(bank.on("a", Paid.class)).build()) {
+        var reads = new AtomicBoolean();
+        try (var former = mails(Subscription.of(bank.queue("a")).on(Paid.class, (message, tx) -> reads.set(true)))
+                .build()) {
             former.start();
             former.publisher().publish(new Paid("account-1", 1));
-            await().until(() -> bank.bookings().contains(1));
+            await().untilTrue(reads);
             assertRefused(
                     bank.builder().subscribe(bank.on("a", Paid.class).takenFrom("urn:test:mails")), "has consumers");
         }

@@ -77,7 +77,7 @@ class RecurringMessagesTest {
 
         for (int round : List.of(1, 2)) {
             goBack();
-            try (var restarted = world.start(RecurringMessagesTest::withReport)) {
+            try (var restarted = world.start(builder -> builder.recurring(NIGHTLY_REPORT.skipMissed()))) {
                 await().until(() -> copies.size() >= round && world.effects(copies.getLast()) > 0);
                 assertThat(restarted.failingTicks()).isEmpty();
             }

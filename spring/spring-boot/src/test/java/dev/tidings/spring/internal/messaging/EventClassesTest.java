@@ -103,7 +103,9 @@ class EventClassesTest {
 
     @Test
     void the_mapper_is_the_one_that_has_converted_messages_so_far() {
-        var withMapper = application().withBean(JsonMapper.class, () -> SNAKE);
+        var withMapper = application()
+                .withBean(JsonMapper.class, () -> SNAKE)
+                .withPropertyValues("tidings.member-names=camel-case");
         var withConverter = withMapper.withBean(MessageConverter.class, () -> new JacksonJsonMessageConverter());
 
         assertWritten(withMapper, "home_port");
