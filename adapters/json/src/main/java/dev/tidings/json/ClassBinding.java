@@ -12,8 +12,6 @@ import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageTypes;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Modifier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
@@ -26,8 +24,6 @@ import tools.jackson.core.json.JsonFactory;
  * message that loses a value. Thread-safe.
  */
 final class ClassBinding {
-
-    private static final Logger log = LoggerFactory.getLogger(CloudEventsJson.class);
 
     private final MessageTypes types;
     private final EventMapper mapper;

@@ -26,7 +26,7 @@ public final class DataValues {
     private DataValues() {}
 
     /** Returns each value as an exception would print it. A text with JSON also gives the values within. */
-    @SuppressWarnings("CatchingUnchecked") // a lazy collection may throw, and the other values still count
+    @SuppressWarnings("CatchingUnchecked") // a lazy collection may throw
     public static Set<String> in(Object data) {
         var values = new DataValues();
         values.add(data);
@@ -34,7 +34,7 @@ public final class DataValues {
             try {
                 values.read(values.open.pop());
             } catch (RuntimeException | IllegalAccessException e) {
-                continue;
+                // The other values still count.
             }
         }
         return values.found;
