@@ -64,7 +64,10 @@ class OwnersTest {
             former.publisher().publish(new Paid("account-1", 1));
             await().untilTrue(reads);
             assertRefused(
-                    bank.builder().subscribe(bank.on("a", Paid.class).takenFrom("urn:test:mails")), "has consumers");
+                    bank.builder()
+                            .source("urn:test:bank")
+                            .subscribe(bank.on("a", Paid.class).takenFrom("urn:test:mails")),
+                    "has consumers");
         }
 
         bank.start(bank.on("a", Paid.class).takenFrom("urn:test:mails")).close();
