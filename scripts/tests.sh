@@ -18,7 +18,7 @@ Usage: ./tidings test [--faults | --release [GROUP]] [maven options]
 
 Runs the unit, contract and integration tests, and one end-to-end pass. ./tidings check runs formatter and linters.
 
-  --faults     instead: kills, crash matrices, the simulation, failover, upgrades, a short torture on each transport,
+  --faults     instead: kills, crash matrices, the simulation, failover, upgrades, a short torture on RabbitMQ,
                and a sample of each group below
   --release    instead: all other tests, or one group of them
 $RELEASE_GROUPS
