@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A record whose handler ends the process at each attempt. Kafka itself does not flag its redelivery. */
-@Tag("release-large")
+@Tag("faults")
 class KillerRecordTest {
     private static final int OTHERS = 200;
     private static final int MOST_STARTS = 6;
