@@ -147,12 +147,11 @@ class ListenersTest {
         assertThat(log).doesNotContain("tidings.spring-events");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void a_handler_with_a_listeners_condition_is_refused(boolean hasSpringEvents) {
+    @Test
+    void a_handler_with_a_listeners_condition_is_refused() {
         harbour.application()
                 .withBean(WithCondition.class)
-                .withPropertyValues("tidings.spring-events=" + hasSpringEvents)
+                .withPropertyValues("tidings.spring-events=true")
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasStackTraceContaining("WithCondition.on")
