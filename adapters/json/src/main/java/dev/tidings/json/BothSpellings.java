@@ -1,5 +1,8 @@
 package dev.tidings.json;
 
+import java.util.regex.Pattern;
+import java.util.Locale;
+import java.util.LinkedHashSet;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tidings.json.internal.values.DeclaredNulls;
 import java.util.ArrayList;
@@ -28,11 +31,24 @@ final class BothSpellings extends NopAnnotationIntrospector {
 
     private static final long serialVersionUID = 1;
 
+    /** Unlike Jackson, this also ends a word of capitals: {@code imageURLPath} has three words. */
+    private static final Pattern NEW_WORD =
+            Pattern.compile("(?<=[\\p{Ll}\\d])(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})");
+
+    private static final Pattern NUMBER = Pattern.compile("(?<=\\p{L})(?=\\d)");
+
     private final JacksonAnnotationIntrospector annotations = new JacksonAnnotationIntrospector();
     private final MemberNames written;
     private final boolean namesOwnMessages;
+    private final boolean splitsAllWords;
 
     BothSpellings(MemberNames written, boolean namesOwnMessages) {
+        this(written, namesOwnMessages, false);
+    }
+
+    /** @param splitsAllWords adds the spellings that contract files do not list, such as {@code address_line_1} */
+    private BothSpellings(MemberNames written, boolean namesOwnMessages, boolean splitsAllWords) {
+        this.splitsAllWords = splitsAllWords;
         this.written = written;
         this.namesOwnMessages = namesOwnMessages;
     }
@@ -42,11 +58,13 @@ final class BothSpellings extends NopAnnotationIntrospector {
         var config = mapper.deserializationConfig();
         var strategy = config.getPropertyNamingStrategy();
         boolean isSnake = strategy instanceof PropertyNamingStrategies.SnakeCaseStrategy;
-        if ((strategy != null && !isSnake)
-                || config.getAnnotationIntrospector().allIntrospectors().stream()
-                        .anyMatch(BothSpellings.class::isInstance)) return mapper;
+        if (strategy != null && !isSnake) return mapper;
+        var both = config.getAnnotationIntrospector().allIntrospectors().stream()
+                .flatMap(each -> each instanceof BothSpellings declared ? Stream.of(declared) : Stream.empty())
+                .map(declared -> new BothSpellings(declared.written, declared.namesOwnMessages, true))
+                .findFirst()
+                .orElse(new BothSpellings(isSnake ? MemberNames.SNAKE_CASE : MemberNames.CAMEL_CASE, false, true));
         var builder = mapper.rebuild();
-        var both = new BothSpellings(isSnake ? MemberNames.SNAKE_CASE : MemberNames.CAMEL_CASE, false);
         return builder.annotationIntrospector(AnnotationIntrospector.pair(both, builder.annotationIntrospector()))
                 .build();
     }
@@ -64,25 +82,30 @@ final class BothSpellings extends NopAnnotationIntrospector {
     @Override
     public @Nullable List<PropertyName> findPropertyAliases(MapperConfig<?> config, Annotated annotated) {
         var declared = annotations.findPropertyAliases(config, annotated);
-        var other = annotated instanceof AnnotatedMember member ? otherSpelling(config, member) : null;
-        if (other == null) return declared;
-        var all = new ArrayList<>(declared == null ? List.<PropertyName>of() : declared);
-        if (!all.contains(PropertyName.construct(other))) all.add(PropertyName.construct(other));
-        return all;
+        var others = annotated instanceof AnnotatedMember member ? otherSpellings(config, member) : List.<String>of();
+        if (others.isEmpty()) return declared;
+        var all = new LinkedHashSet<>(declared == null ? List.<PropertyName>of() : declared);
+        for (var other : others) all.add(PropertyName.construct(other));
+        return List.copyOf(all);
     }
 
-    /** Returns null if the member has only one spelling. */
-    private @Nullable String otherSpelling(MapperConfig<?> config, AnnotatedMember member) {
+    private List<String> otherSpellings(MapperConfig<?> config, AnnotatedMember member) {
         var owner = member.getDeclaringClass();
-        if (owner.isEnum() || owner.isAnnotationPresent(JsonNaming.class)) return null;
-        if (isOwn(owner) && !namesOwnMessages) return null;
+        if (owner.isEnum() || owner.isAnnotationPresent(JsonNaming.class)) return List.of();
+        if (isOwn(owner) && !namesOwnMessages) return List.of();
         var explicit = annotations.findNameForDeserialization(config, member);
-        if (explicit != null && explicit.hasSimpleName()) return null;
+        if (explicit != null && explicit.hasSimpleName()) return List.of();
         var java = javaName(config, member);
-        if (java == null) return null;
+        if (java == null) return List.of();
         var snake = PropertyNamingStrategies.SNAKE_CASE.nameForField(config, null, java);
-        if (snake.equals(java) || hasMember(owner, snake)) return null;
-        return written == MemberNames.SNAKE_CASE && !isOwn(owner) ? java : snake;
+        var others = new ArrayList<String>();
+        if (!snake.equals(java) && !hasMember(owner, snake))
+            others.add(written == MemberNames.SNAKE_CASE && !isOwn(owner) ? java : snake);
+        if (!splitsAllWords) return others;
+        var words = NEW_WORD.matcher(java).replaceAll("_").toLowerCase(Locale.ROOT);
+        for (var other : List.of(words, NUMBER.matcher(words).replaceAll("_")))
+            if (!other.equals(java) && !other.equals(snake) && !hasMember(owner, other)) others.add(other);
+        return others;
     }
 
     private static boolean hasMember(Class<?> owner, String name) {

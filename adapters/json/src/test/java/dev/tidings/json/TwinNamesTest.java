@@ -23,13 +23,33 @@ class TwinNamesTest {
     @EventType(value = "cart.filled", version = "1.1.0")
     record Filled(@Nullable String couponCode, List<Line> lines) {}
 
+    @EventType("cart.filled")
+    record Addressed(
+            @Nullable String addressLine1,
+            @Nullable String imageURLPath,
+            @Nullable String line2) {}
+
+    @Test
+    void a_number_or_an_acronym_may_be_a_word_of_its_own() {
+        var incoming = incoming("""
+            {"address_line_1":"street","image_url_path":"/a","line_2":"town"}""");
+
+        for (var format : List.of(
+                CloudEventsJson.format(), CloudEventsJson.with(MemberNames.SNAKE_CASE.mapper(), Limits.DEFAULT)))
+            assertThat(format.decode(incoming, MessageTypes.of(Addressed.class)).data())
+                    .isEqualTo(new Addressed("street", "/a", "town"));
+    }
+
     private static Object read(MessageFormat format, String data) {
+        return format.decode(incoming(data), MessageTypes.of(Filled.class)).data();
+    }
+
+    private static IncomingMessage incoming(String data) {
         var event = """
             {"specversion":"1.0","id":"1","source":"urn:shop","type":"cart.filled",
              "dataschema":"urn:tidings:schema:cart.filled:1.0.0","data":%s}""".formatted(data);
         var properties = new MessageProperties(null, null, null, null, null, null, null, null, Map.of());
-        var incoming = new IncomingMessage("carts", "cart.events", "cart.filled", properties, event.getBytes(UTF_8));
-        return format.decode(incoming, MessageTypes.of(Filled.class)).data();
+        return new IncomingMessage("carts", "cart.events", "cart.filled", properties, event.getBytes(UTF_8));
     }
 
     @Test

@@ -1,5 +1,12 @@
 package dev.tidings.e2e.bridge;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.function.Consumer;
+import java.util.Base64;
+import dev.tidings.Subject;
+import dev.tidings.Personal;
+import dev.tidings.EventType;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -69,6 +76,45 @@ class RepeatedIdsTest {
 
         await().until(() -> harbour.effects().equals(List.of(1, 2)));
         assertThat(Harbour.deadLetters(tidings)).isEmpty();
+    }
+
+    @EventType(value = "ship.routed", exchange = "${harbour}")
+    record Routed(String ship, List<String> ports) {}
+
+    @Test
+    void a_list_in_another_order_is_other_data() {
+        var tidings = harbour.start(Subscription.of(harbour.queue).on(Routed.class, (message, tx) -> {}));
+
+        for (var ports : List.of(List.of("Kiel", "Oslo"), List.of("Oslo", "Kiel")))
+            tidings.inTransaction(tx ->
+                    tx.publish(new Routed("ship-0", ports), PublishOptions.none().id("a")));
+
+        awaitParked(tidings);
+    }
+
+    @EventType(value = "ship.crewed", exchange = "${harbour}")
+    record Crewed(@Subject String sailor, @Personal String name) {}
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void another_personal_value_is_other_data_and_a_new_ciphertext_is_not(boolean waits) {
+        var tidings = harbour.start(harbour.builder()
+                .masterKeys(Base64.getEncoder().encodeToString(new byte[32]))
+                .subscribe(Subscription.of(harbour.queue).on(Crewed.class, (message, tx) -> {
+                    if (waits) throw new RetryAfter(Duration.ofHours(1));
+                })));
+        Consumer<String> publish = name -> tidings.inTransaction(tx ->
+                tx.publish(new Crewed("sailor-1", name), PublishOptions.none().id("a")));
+        publish.accept("Ada");
+        await().until(() -> harbour.count(waits ? "unhandled" : "inbox") == 1);
+
+        publish.accept("Ada");
+        publish.accept("Grace");
+
+        awaitParked(tidings);
+        tidings.inTransaction(tx -> tx.publish(new Crewed("sailor-2", "Linus")));
+        await().until(() -> harbour.count(waits ? "unhandled" : "inbox") >= (waits ? 3 : 2));
+        assertThat(Harbour.deadLetters(tidings)).hasSize(1);
     }
 
     @Test

@@ -43,6 +43,7 @@ final class KeyedCipher implements PersonalCipher {
         try {
             var plain = new String(AesGcm.decrypt(key.key(), value.ciphertext(), context(key.person(), member)), UTF_8);
             UsedKeys.ofThread().decrypted(plain);
+            Fingerprints.decrypted(encrypted, key, plain);
             return plain;
         } catch (AEADBadTagException e) {
             throw misplaced(member);

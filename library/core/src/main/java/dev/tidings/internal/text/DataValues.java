@@ -1,5 +1,7 @@
 package dev.tidings.internal.text;
 
+import java.lang.reflect.Array;
+import java.util.List;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -23,11 +25,22 @@ public final class DataValues {
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Deque<Object> open = new ArrayDeque<>();
 
+    private boolean hasList;
+
     private DataValues() {}
 
     /** Returns each value as an exception would print it. A text with JSON also gives the values within. */
-    @SuppressWarnings("CatchingUnchecked") // a lazy collection may throw
     public static Set<String> in(Object data) {
+        return of(data).found;
+    }
+
+    /** Returns whether the data has a list or an array of several elements, whose order can matter. */
+    public static boolean hasList(Object data) {
+        return of(data).hasList;
+    }
+
+    @SuppressWarnings("CatchingUnchecked") // a lazy collection may throw
+    private static DataValues of(Object data) {
         var values = new DataValues();
         values.add(data);
         while (!values.open.isEmpty()) {
@@ -37,7 +50,7 @@ public final class DataValues {
                 // The other values still count.
             }
         }
-        return values.found;
+        return values;
     }
 
     private void add(@Nullable Object value) {
@@ -45,6 +58,8 @@ public final class DataValues {
     }
 
     private void read(Object value) throws IllegalAccessException {
+        hasList |= (value instanceof List<?> list && list.size() > 1)
+                || (value.getClass().isArray() && !(value instanceof byte[]) && Array.getLength(value) > 1);
         switch (value) {
             case CharSequence text -> readText(text.toString());
             case byte[] bytes -> readText(new String(bytes, StandardCharsets.UTF_8));
@@ -65,7 +80,11 @@ public final class DataValues {
 
     private void readText(String text) {
         found.add(text);
-        if (text.startsWith("{") || text.startsWith("[")) for (var each : JsonValue.allIn(text)) found.add(each.text());
+        if (!text.startsWith("{") && !text.startsWith("[")) return;
+        for (var each : JsonValue.allIn(text)) {
+            found.add(each.text());
+            hasList |= each.member().equals("[1]");
+        }
     }
 
     private void readFields(Object value) throws IllegalAccessException {

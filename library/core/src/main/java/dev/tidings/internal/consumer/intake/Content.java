@@ -1,5 +1,6 @@
 package dev.tidings.internal.consumer.intake;
 
+import dev.tidings.internal.personal.Fingerprints;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Message;
@@ -11,13 +12,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param message without its data if there is a failure; null if not even the envelope could be read
  * @param failure null if all of the message could be read
- * @param isPersonal whether the message has decrypted data, which an erasure outdates
+ * @param personal null unless the message has decrypted data, which an erasure outdates
  */
 public record Content(
-        @Nullable Message<?> message, @Nullable Throwable failure, boolean isPersonal) {
+        @Nullable Message<?> message, @Nullable Throwable failure, @Nullable Fingerprints personal) {
 
     Content(@Nullable Message<?> message, @Nullable Throwable failure) {
-        this(message, failure, false);
+        this(message, failure, null);
+    }
+
+    boolean isPersonal() {
+        return personal != null;
     }
 
     /** Returns whether the attributes are read, and the body still waits for its codec. */

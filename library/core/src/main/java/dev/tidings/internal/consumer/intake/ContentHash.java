@@ -1,5 +1,6 @@
 package dev.tidings.internal.consumer.intake;
 
+import dev.tidings.internal.personal.Fingerprints;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.internal.text.JsonValue;
@@ -10,36 +11,65 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells two messages with one id apart. The upper half is a hash of the type. The lower half is one of the data, or 0 if
- * that is unknown. The inbox stores it, so it must never change.
+ * Tells two messages with one id apart. It has four hashes of 16 bits: of the type, of the values, of their order within
+ * lists, and of the encrypted values. A hash is 0 if it is unknown. The inbox stores it, so it must never change.
  */
 final class ContentHash {
 
+    private static final int BITS = 16;
+    private static final long ONE_PART = (1L << BITS) - 1;
+    private static final int TYPE = 3 * BITS;
+    private static final int VALUES = 2 * BITS;
+    private static final int ORDER = BITS;
+
     private static final int LONGEST_NUMBER = 100;
 
-    private static final Pattern SPELLING_OR_INDEX = Pattern.compile("_|\\[\\d+]");
+    private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
     private ContentHash() {}
 
-    /** Ignores white space, the spelling of members, nulls, trailing zeros and encrypted values. It also ignores the order of members and of elements, because a set has another one in each process. */
-    static long of(String type, @Nullable String json) {
-        return (hash(type) << Integer.SIZE) | (json == null ? 0 : (hashOfData(json) >>> Integer.SIZE) | 1);
+    /** Ignores white space, the spelling and the order of members, nulls and trailing zeros. */
+    static long of(String type, @Nullable String json, @Nullable Fingerprints personal) {
+        long ofType = part(hash(type)) << TYPE;
+        if (json == null) return ofType;
+        long values = 0;
+        long order = 0;
+        long encrypted = 0;
+        boolean isDecrypted = true;
+        for (var value : JsonValue.allIn(json)) {
+            char first = json.charAt(value.start());
+            if (first == '{' || first == '[') continue;
+            var place = value.path().replace("_", "").toLowerCase(Locale.ROOT);
+            var member = INDEX.matcher(place).replaceAll("");
+            if (PersonalCipher.isEncrypted(value.text())) {
+                var fingerprint = personal == null ? null : personal.of(value.text());
+                isDecrypted &= fingerprint != null;
+                encrypted += hash(member + ' ' + fingerprint);
+            } else {
+                var text = first == '"' ? value.text() : literal(json.substring(value.start(), value.end()));
+                values += hash(member + ' ' + text);
+                order += hash(place + ' ' + text);
+            }
+        }
+        return ofType | (part(values) << VALUES) | (part(order) << ORDER) | (isDecrypted ? part(encrypted) : 0);
+    }
+
+    /** Returns the hash for a reader of sets, whose elements a sender writes in any order. */
+    static long inAnyOrder(long hash) {
+        return hash & ~(ONE_PART << ORDER);
     }
 
     static boolean mayBeEqual(long one, long other) {
-        return one == other || ((one ^ other) >>> Integer.SIZE == 0 && ((int) one == 0 || (int) other == 0));
+        for (int at = 0; at < Long.SIZE; at += BITS) {
+            long left = (one >>> at) & ONE_PART;
+            long right = (other >>> at) & ONE_PART;
+            if (left != right && left != 0 && right != 0) return false;
+        }
+        return true;
     }
 
-    private static long hashOfData(String json) {
-        long sum = 0;
-        for (var value : JsonValue.allIn(json)) {
-            char first = json.charAt(value.start());
-            if (first == '{' || first == '[' || PersonalCipher.isEncrypted(value.text())) continue;
-            var path = SPELLING_OR_INDEX.matcher(value.path()).replaceAll("").toLowerCase(Locale.ROOT);
-            sum += hash(
-                    path + ' ' + (first == '"' ? value.text() : literal(json.substring(value.start(), value.end()))));
-        }
-        return sum;
+    private static long part(long hash) {
+        return Long.remainderUnsigned(hash, ONE_PART) + 1;
     }
 
     private static String literal(String text) {

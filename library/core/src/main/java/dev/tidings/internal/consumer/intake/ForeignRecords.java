@@ -87,7 +87,7 @@ public final class ForeignRecords {
                             "the record is a tombstone: it has no value. To handle or to ignore tombstones, add a handler"
                                     + " for the pattern " + TOMBSTONE_TYPE));
         if (isOrdered && !inbound.isBare()) reportOtherKey(message, incoming);
-        return new Content(keyed(message, incoming), content.failure(), content.isPersonal());
+        return new Content(keyed(message, incoming), content.failure(), content.personal());
     }
 
     private void reportOtherKey(Message<?> message, IncomingMessage incoming) {

@@ -172,8 +172,8 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
         this.early = early;
     }
 
-    final MessageFormat format() {
-        return reader.format();
+    final MessageReader reader() {
+        return reader;
     }
 
     final CurrentServer.Mark serverMark() {

@@ -1,5 +1,6 @@
 package dev.tidings.internal.consumer.intake;
 
+import dev.tidings.internal.personal.Fingerprints;
 import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
@@ -83,7 +84,7 @@ public record MessageReader(
             if (message == null) return content;
             message = ReusedIds.identified(message, inbound.incoming());
             if (claim != null) requireSame(claim, message, inbound.isBare(), subjects.mayDerive(message));
-            return new Content(completed(message, inbound.withAttributes()), content.failure(), content.isPersonal());
+            return new Content(completed(message, inbound.withAttributes()), content.failure(), content.personal());
         } catch (Throwable e) {
             return new Content(null, e);
         }
@@ -98,6 +99,12 @@ public record MessageReader(
         var message =
                 (transaction == null ? format : format.in(transaction)).decode(incoming, handled.typesFor(incoming));
         return completed(ReusedIds.identified(ForeignRecords.keyed(message, incoming), incoming), incoming);
+    }
+
+    /** Returns null unless a CloudEvent has personal data that this queue decrypts. */
+    @Nullable
+    Fingerprints personalIn(IncomingMessage incoming) {
+        return decode(incoming, handled.typesFor(incoming)).personal();
     }
 
     /** Returns the subject under which the queue will handle a CloudEvent, or null. */
@@ -141,8 +148,9 @@ public record MessageReader(
     private Content withData(IncomingMessage incoming, MessageTypes types) {
         try {
             var keys = new UsedKeys();
-            var message = keys.during(() -> format.decode(incoming, types));
-            return new Content(message, null, !keys.isEmpty());
+            var personal = new Fingerprints();
+            Message<?> message = keys.during(() -> personal.during(() -> format.decode(incoming, types)));
+            return new Content(message, null, keys.isEmpty() ? null : personal);
         } catch (UnknownTypeException e) {
             var undecoded = raw == null ? null : raw.read(incoming, e.envelope());
             return undecoded == null ? new Content(e.envelope(), e) : new Content(undecoded, null);

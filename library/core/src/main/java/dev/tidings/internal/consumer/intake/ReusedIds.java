@@ -1,5 +1,6 @@
 package dev.tidings.internal.consumer.intake;
 
+import dev.tidings.internal.text.DataValues;
 import static dev.tidings.internal.consumer.intake.UnhandledCopies.fromStore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -51,8 +52,9 @@ record ReusedIds(String queue, InboxMemory memory, UnhandledCopies copies, boole
 
     /** Tidings never gives one of its own ids to other data, so such a message is spared the hash of its data. */
     static long contentOf(InboundMessage inbound, Message<?> message) {
-        if (hasOwnId(message)) return ContentHash.of(message.type(), null);
-        return ContentHash.of(message.type(), dataOf(inbound.withAttributes(), inbound.format()));
+        if (hasOwnId(message)) return ContentHash.of(message.type(), null, null);
+        var data = dataOf(inbound.withAttributes(), inbound.reader().format());
+        return ContentHash.of(message.type(), data, inbound.content().personal());
     }
 
     private static boolean hasOwnId(Message<?> message) {
@@ -75,7 +77,8 @@ record ReusedIds(String queue, InboxMemory memory, UnhandledCopies copies, boole
      */
     boolean parks(InboundMessage inbound, Message<?> message, DeduplicationResult known) throws InterruptedException {
         if (skipsAll || hasOwnId(message)) return false;
-        long content = contentOf(inbound, message);
+        long whole = contentOf(inbound, message);
+        long content = DataValues.hasList(message.data()) ? whole : ContentHash.inAnyOrder(whole);
         if (known == DeduplicationResult.WAITING && isCopyOfStored(inbound, message, content)) return false;
         var handled = fromStore(() -> memory.inbox().contentsOf(memory.keyOf(queue, message)));
         boolean isCopy = handled.isEmpty()
@@ -92,12 +95,11 @@ record ReusedIds(String queue, InboxMemory memory, UnhandledCopies copies, boole
         if (stored == null)
             return fromStore(() -> memory.inbox().contentsOf(memory.keyOf(queue, message)))
                     .isEmpty();
-        var first = stored.incoming();
-        var data = inbound.isBare()
-                ? dataOf(withBody(inbound.withAttributes(), first), inbound.format())
-                : dataOf(first, inbound.format());
-        return ContentHash.mayBeEqual(
-                content, ContentHash.of(stored.type() == null ? message.type() : stored.type(), data));
+        var first = inbound.isBare() ? withBody(inbound.withAttributes(), stored.incoming()) : stored.incoming();
+        var reader = inbound.reader();
+        var type = stored.type() == null ? message.type() : stored.type();
+        var personal = inbound.content().isPersonal() ? reader.personalIn(first) : null;
+        return ContentHash.mayBeEqual(content, ContentHash.of(type, dataOf(first, reader.format()), personal));
     }
 
     private static IncomingMessage withBody(IncomingMessage attributes, IncomingMessage other) {
