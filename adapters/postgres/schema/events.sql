@@ -41,6 +41,7 @@ create table event_state (
     version     bigint not null,
     shape       text not null,
     state       text not null,
+    probe       text not null default ''::text,
     PRIMARY KEY (stream_type, stream_id)
 );
 
@@ -61,6 +62,17 @@ create table event_tag (
     position bigint not null,
     type     text not null,
     PRIMARY KEY (tag, "position")
+);
+
+-- How far the stored events of a type have the tags of its marked components.
+create table event_tagging (
+    type     text not null,
+    marks    text not null,
+    position bigint not null default 0,
+    since    timestamptz not null default now(),
+    -- Whether events without these tags may follow the position.
+    is_open  boolean not null,
+    PRIMARY KEY (type, marks)
 );
 
 -- Positions of events. The cache is 1, because a session that keeps positions would use them after readers have passed

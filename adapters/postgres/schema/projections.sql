@@ -7,6 +7,7 @@ create table event_definition (
     projection text not null,
     number     integer not null,
     types      text[] not null,
+    position   bigint not null default 0,
     PRIMARY KEY (projection, number)
 );
 
@@ -29,26 +30,27 @@ create table event_parked (
 -- How far each shard of a projection has come, and who works on it. Rows are never deleted, because an epoch must not
 -- begin again.
 create table event_projection (
-    name        text not null,
-    shard       integer not null,
-    shards      integer not null,
-    position    bigint not null default 0,
-    owner       text,
-    epoch       bigint not null default 0,
-    expires_at  timestamptz not null default '-infinity'::timestamptz,
+    name         text not null,
+    shard        integer not null,
+    shards       integer not null,
+    position     bigint not null default 0,
+    owner        text,
+    epoch        bigint not null default 0,
+    expires_at   timestamptz not null default '-infinity'::timestamptz,
     -- The name that all versions share. Readers see the live version, and only its messages are published.
-    family      text not null,
-    is_live     boolean not null,
-    is_retired  boolean not null default false,
+    family       text not null,
+    is_live      boolean not null,
+    is_retired   boolean not null default false,
     -- The tables that this version fills, and the views through which they are read.
-    views       text[] not null,
-    tables      text[] not null,
+    views        text[] not null,
+    tables       text[] not null,
     -- While versions are compared, no batch goes beyond this position.
-    halts_at    bigint,
-    halts_until timestamptz,
+    halts_at     bigint,
+    halts_until  timestamptz,
     -- After the death of an owner: the position of the event that the next one tries, and the number of attempts.
-    attempted   bigint,
-    attempts    integer not null default 0,
+    attempted    bigint,
+    attempts     integer not null default 0,
+    former_names text[] not null default '{}'::text[],
     PRIMARY KEY (name, shard)
 ) with (
     fillfactor = 50
@@ -177,8 +179,10 @@ begin
             perform pg_advisory_xact_lock(('event_definition'::regclass::oid::bigint & 2147483647)::int, hashtext(of_name));
         end if;
     end loop;
-    insert into event_definition (projection, number, types)
-    select of_name, coalesce(max(d.number), 0) + 1, of_types from event_definition d where d.projection = of_name
+    insert into event_definition (projection, number, types, position)
+    select of_name, coalesce(max(d.number), 0) + 1, of_types,
+           (select coalesce(max(p.position), 0) from event_projection p where p.name = of_name)
+      from event_definition d where d.projection = of_name
     on conflict do nothing;
 end $$;
 
@@ -223,6 +227,7 @@ begin
 end $$;
 
 -- Registers a projection, and returns its number of shards. The advisory lock prevents two live versions of a family.
+-- A former name gets no rows, because it would apply each event again.
 create function event_projection_register(of_name text, of_family text, of_shards integer, is_first boolean,
         starts_now boolean, of_views text[], of_tables text[])
     returns integer
@@ -233,6 +238,9 @@ declare
     known int;
 begin
     perform pg_advisory_xact_lock(('event_projection'::regclass::oid::bigint & 2147483647)::int, hashtext(of_family));
+    if exists (select from event_projection p where of_family = any(p.former_names)) then
+        return of_shards;
+    end if;
     select p.shards into known from event_projection p where p.name = of_name limit 1;
     if known is null then
         insert into event_projection (name, shard, shards, position, family, is_live, views, tables)
@@ -246,4 +254,34 @@ begin
     update event_projection p set views = of_views, tables = of_tables, is_retired = false
      where p.name = of_name and (p.is_retired or p.views <> of_views or p.tables <> of_tables);
     return known;
+end $$;
+
+-- Gives all versions of a projection another name, unless that one has rows. It waits for running batches, and ends
+-- their leases.
+create function event_projection_rename(of_family text, to_family text)
+    returns void
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+declare
+    old_name text;
+    new_name text;
+begin
+    perform pg_advisory_xact_lock(('event_projection'::regclass::oid::bigint & 2147483647)::int, h)
+       from unnest(array[hashtext(of_family), hashtext(to_family)]) h order by h;
+    if exists (select from event_projection p where p.family = to_family) then
+        return;
+    end if;
+    for old_name in select distinct p.name from event_projection p where p.family = of_family order by 1 loop
+        new_name := to_family || substr(old_name, length(of_family) + 1);
+        update event_projection p
+           set name = new_name, family = to_family, former_names = array_remove(p.former_names, to_family) || of_family,
+               epoch = p.epoch + 1, expires_at = '-infinity'
+         where p.name = old_name;
+        update event_parked k set projection = new_name where k.projection = old_name;
+        delete from event_definition d where d.projection = new_name;
+        update event_definition d set projection = new_name where d.projection = old_name;
+        delete from event_projector o where o.projection = old_name;
+    end loop;
 end $$;

@@ -28,8 +28,10 @@ create table saga (
     begun_at       timestamptz not null default clock_timestamp(),
     changed_at     timestamptz not null default clock_timestamp(),
     context        text,
+    tenant         text not null default ''::text,
+    state_hash     bigint not null default 0,
     PRIMARY KEY (id),
-    UNIQUE (name, key),
+    UNIQUE (name, key, tenant),
     CHECK ((request IS NULL) = (request_reason IS NULL)),
     CHECK (request = ANY (ARRAY['CANCEL'::text, 'RESUME'::text, 'SKIP'::text, 'RETRY'::text])),
     CHECK (status = ANY (ARRAY['RUNNING'::text, 'COMPENSATING'::text, 'COMPLETED'::text, 'COMPENSATED'::text,
@@ -177,19 +179,22 @@ create view saga_step as
    FROM saga s
      CROSS JOIN LATERAL jsonb_to_recordset(s.progress -> 'steps'::text) step(name text, phase text, commands integer, unanswered integer, round integer, uncertain boolean, done boolean, sent_at timestamptz, waiting_for text, wake_at timestamptz, extended boolean);
 
--- Stores a new saga, with a first line in its log if there is a cause. Returns false if this name and key exist
--- already. Two copies of a start event may also conflict on a stable id.
+-- Stores a new saga, with a first line in its log if there is a cause. Returns false if saga_begun finds another one.
+-- Two copies of a start event may also conflict on a stable id.
 create function saga_begin(new_id uuid, new_name text, new_version integer, new_key text, new_status text,
         new_reason text, new_state jsonb, new_progress jsonb, new_due timestamptz, new_correlation text, cause text,
-        cause_id text, steps text, new_context text)
+        cause_id text, steps text, new_context text, new_tenant text, new_state_hash bigint)
     returns boolean
     language plpgsql
-    set search_path = tidings
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
 as $$
 begin
-    insert into saga (id, name, version, key, status, reason, state, progress, due_at, correlation_id, context)
-    values (new_id, new_name, new_version, new_key, new_status, new_reason, new_state, new_progress, new_due, new_correlation,
-            new_context)
+    insert into saga (id, name, version, key, status, reason, state, progress, due_at, correlation_id, context, tenant,
+                      state_hash)
+    select new_id, new_name, new_version, new_key, new_status, new_reason, new_state, new_progress, new_due, new_correlation,
+           new_context, new_tenant, new_state_hash
+     where not exists (select from saga s where s.name = new_name and s.key = new_key and '' in (s.tenant, new_tenant))
         on conflict do nothing;
     if not found then
         return false;
@@ -199,6 +204,22 @@ begin
         values (new_id, 0, cause, cause_id, new_status, steps);
     end if;
     return true;
+end $$;
+
+-- Returns a saga that has taken a key. One without a tenant takes it from all tenants, and the other way round.
+create function saga_begun(of_name text, of_key text, of_tenant text)
+    returns TABLE(id uuid, status text, event_id text, state_hash bigint)
+    language plpgsql stable
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+#variable_conflict use_column
+begin
+    return query
+    select s.id, s.status, (select t.cause_id from saga_transition t where t.saga = s.id order by t.revision limit 1),
+           s.state_hash
+      from saga s where s.name = of_name and s.key = of_key and (of_tenant = '' or s.tenant in ('', of_tenant))
+     limit 1;
 end $$;
 
 -- Stores a saga that this transaction has locked, with a line in its log if there is a cause. Returns false if its

@@ -37,7 +37,7 @@ end $$;
 create function store_last_migration()
     returns integer
     language sql immutable
-as $$select 38$$;
+as $$select 39$$;
 
 -- Raises each sequence that is behind its table, and returns the names of these sequences. It never lowers one.
 --

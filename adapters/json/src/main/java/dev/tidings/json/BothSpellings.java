@@ -1,12 +1,12 @@
 package dev.tidings.json;
 
-import java.util.regex.Pattern;
-import java.util.Locale;
-import java.util.LinkedHashSet;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tidings.json.internal.values.DeclaredNulls;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.AnnotationIntrospector;

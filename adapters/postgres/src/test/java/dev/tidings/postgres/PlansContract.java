@@ -220,7 +220,6 @@ interface PlansContract {
                         "queue_take_turns",
                         "queue_unbound",
                         "queue_used_bindings",
-                        "saga_begin",
                         "saga_event_keep",
                         "saga_wait_open",
                         "store_fail",

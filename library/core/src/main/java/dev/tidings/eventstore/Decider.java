@@ -1,5 +1,6 @@
 package dev.tidings.eventstore;
 
+import dev.tidings.internal.records.SharedState;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules for one kind of stream, as pure functions: they use no clock and no database.
  *
- * @param initial the state of a stream without events
+ * @param initial the state of a stream without events. All streams share this object, so the functions throw an
+ *     {@link IllegalStateException} once it has changed
  * @param decide returns the events that follow from a command in a state, or an empty list if nothing changes. Throws
  *     an exception to refuse the command
  * @param evolve returns the state after an event. Must accept every stored event
@@ -23,6 +25,11 @@ public record Decider<C, S, E>(
         BiFunction<C, S, List<E>> decide,
         BiFunction<S, E, S> evolve,
         @Nullable Snapshots<S> snapshots) {
+
+    public Decider {
+        decide = SharedState.guarded(initial, decide);
+        evolve = SharedState.guarded(initial, evolve);
+    }
 
     /** Creates a decider without snapshots. */
     public Decider(S initial, BiFunction<C, S, List<E>> decide, BiFunction<S, E, S> evolve) {

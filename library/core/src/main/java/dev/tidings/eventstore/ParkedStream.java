@@ -5,6 +5,6 @@ package dev.tidings.eventstore;
  *
  * @param version the version of the first event that the projection skips
  * @param why the reason of the failure
- * @param isRetryRequested whether another attempt is requested
+ * @param isRetryRequested whether a person has requested another attempt
  */
 public record ParkedStream(StreamId stream, long version, String why, boolean isRetryRequested) {}

@@ -3,10 +3,14 @@ package dev.tidings.eventstore;
 import dev.tidings.Backoff;
 import dev.tidings.ConfigurationException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  * position. Events come one at a time, in the order of their positions. One instance of the application handles them;
  * if it stops, another one takes over.
  *
- * <p>A failing event is tried again. After the last attempt its stream is parked: the projection skips it until
- * somebody calls {@link Projections#retry}.
+ * <p>A failing event is tried again. After the last attempt its stream is parked: the projection skips it, and
+ * tries it again after growing pauses for about a day. {@link Projections#retry} does so at once.
+ *
+ * <p>The start fails after a change that would apply stored events twice, or leave some out.
  */
 public final class Projection {
 
@@ -32,6 +38,7 @@ public final class Projection {
     private final Map<Class<?>, EventHandler<?>> handlers;
     private final Settings settings;
     private final @Nullable Duration timeout;
+    private final Changes changes;
 
     /**
      * The settings of a projection, as its setters explain them.
@@ -53,8 +60,35 @@ public final class Projection {
         }
     }
 
+    /**
+     * What the application has said about the past of a projection.
+     *
+     * @param formerNames see {@link Projection#formerly}; absent without that call
+     * @param handledFromNow see {@link Projection#onFromNow}
+     * @param hasOwnTarget see {@link Projection#ownTarget}
+     */
+    public record Changes(Optional<Set<String>> formerNames, Set<Class<?>> handledFromNow, boolean hasOwnTarget) {
+
+        private static final Changes NONE = new Changes(Optional.empty(), Set.of(), false);
+
+        public Changes {
+            formerNames = formerNames.map(Set::copyOf);
+            handledFromNow = Set.copyOf(handledFromNow);
+        }
+
+        /** Returns whether the application has said that the projection continues no other one. */
+        public boolean isNew() {
+            return formerNames.filter(Set::isEmpty).isPresent();
+        }
+    }
+
     private Projection(
-            String family, Map<Class<?>, EventHandler<?>> handlers, Settings settings, @Nullable Duration timeout) {
+            String family,
+            Map<Class<?>, EventHandler<?>> handlers,
+            Settings settings,
+            @Nullable Duration timeout,
+            Changes changes) {
+        this.changes = changes;
         this.family = family;
         this.handlers = Map.copyOf(handlers);
         this.settings = settings;
@@ -80,7 +114,8 @@ public final class Projection {
                 Map.of(),
                 new Settings(
                         1, 1, false, Duration.ofSeconds(10), Backoff.exponential(Duration.ofMillis(100)), Map.of()),
-                null);
+                null,
+                Changes.NONE);
     }
 
     /**
@@ -93,7 +128,36 @@ public final class Projection {
         var all = new LinkedHashMap<>(handlers);
         if (all.put(type, handler) != null)
             throw new ConfigurationException("Projection " + name() + " handles " + type.getName() + " twice.");
-        return new Projection(family, all, settings, timeout);
+        return new Projection(family, all, settings, timeout, changes);
+    }
+
+    /**
+     * Adds a handler to a projection that has run without it, and leaves out the events that the projection has passed. A
+     * new version gives the handler all events.
+     */
+    public <T> Projection onFromNow(Class<T> type, EventHandler<? super T> handler) {
+        var types = new HashSet<>(changes.handledFromNow);
+        types.add(type);
+        return on(type, handler).with(new Changes(changes.formerNames, types, changes.hasOwnTarget));
+    }
+
+    /**
+     * Lets the projection go on where it was under a former name, with all its versions. Instances with the former name
+     * stop working on it, and take it back after a rollback. You can remove the call when all instances have the new name.
+     *
+     * @param names without a version. None declares a new projection, although another one for its events is missing
+     */
+    public Projection formerly(String... names) {
+        var former = Stream.of(names).map(name -> named(name).family).collect(Collectors.toSet());
+        return with(new Changes(Optional.of(former), changes.handledFromNow, changes.hasOwnTarget));
+    }
+
+    /**
+     * Declares that this version fills nothing that an earlier one has filled, for example because it has a search index
+     * of its own. Tidings then does not check its {@linkplain #table tables}.
+     */
+    public Projection ownTarget() {
+        return with(new Changes(changes.formerNames, changes.handledFromNow, true));
     }
 
     /**
@@ -178,7 +242,7 @@ public final class Projection {
         if (!timeout.isPositive() || timeout.compareTo(Duration.ofDays(1)) > 0)
             throw new ConfigurationException(
                     "Projection " + name() + ": timeout must be positive and at most a day, not " + timeout + ".");
-        return new Projection(family, handlers, settings, timeout);
+        return new Projection(family, handlers, settings, timeout, changes);
     }
 
     /** Returns the timeout of a handler; empty for the default. */
@@ -187,7 +251,16 @@ public final class Projection {
     }
 
     private Projection with(Settings changed) {
-        return new Projection(family, handlers, changed, timeout);
+        return new Projection(family, handlers, changed, timeout, changes);
+    }
+
+    private Projection with(Changes said) {
+        return new Projection(family, handlers, settings, timeout, said);
+    }
+
+    /** Returns what the application has said about the past. */
+    public Changes changes() {
+        return changes;
     }
 
     /** Returns the name with the version, such as {@code orders-by-customer.v2}. Version 1 has no suffix. */

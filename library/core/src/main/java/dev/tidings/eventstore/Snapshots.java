@@ -13,7 +13,8 @@ import dev.tidings.internal.records.RecordAdvice;
  * @param state the record of the state. If its components change, old snapshots are ignored. Mark personal components
  *     with {@link dev.tidings.Personal}
  * @param every the number of events between two snapshots, such as 100
- * @param revision raise it when {@code evolve} changes. Snapshots of other revisions are ignored
+ * @param revision snapshots of other revisions are ignored. Tidings notices a change of {@code evolve} by a sample of
+ *     each stream's events. Raise the revision if the change concerns only rare values or personal components
  */
 public record Snapshots<S>(Class<S> state, int every, int revision) {
 

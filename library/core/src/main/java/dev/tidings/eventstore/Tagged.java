@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a record component as a {@link Tag} of the event. The tag's value is the component's {@code toString}; null
- * means no tag. In a collection, each element is a tag. An event has at most 16 such components, and 1,000 tags. Stored
- * events keep their tags, even if you add or remove marks later.
+ * means no tag. In a collection, each element is a tag. An event has at most 16 such components, and 1,000 tags. If you
+ * add a mark, the next start tags the stored events.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -22,8 +22,9 @@ public interface Compensation<S, U> {
     Compensation<S, U> retry(Backoff retry);
 
     /**
-     * Maps a reply to an outcome. Default: any reply means that the step is undone. {@link Outcome#fail} makes the saga
-     * {@link SagaStatus#STUCK}. Must be pure; it may be called more than once.
+     * Maps a reply to an outcome. {@link Outcome#fail} makes the saga {@link SagaStatus#STUCK}. Must be pure; it may be
+     * called more than once. Required if the reply has several cases, a boolean or an enum. Otherwise the reply means
+     * that the step is undone.
      */
     Compensation<S, U> onReply(BiFunction<? super S, ? super U, Outcome<S>> onReply);
 }

@@ -18,8 +18,8 @@ public sealed interface Outcome<S> {
     }
 
     /**
-     * Returns the outcome of a step that was refused and has changed nothing. By default, the saga then compensates the
-     * earlier steps.
+     * Returns the outcome of a step that was refused. By default, the saga then compensates the earlier steps, and
+     * this one if its participant has changed something.
      *
      * @param reason stored with the saga and shown to people, so it must not contain personal data
      */

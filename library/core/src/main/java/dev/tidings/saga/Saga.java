@@ -10,8 +10,8 @@ import java.util.function.Function;
  * A process across several services. It ends with all of its steps done, or with all of them undone. Immutable: every
  * setter returns a new saga.
  *
- * <p>Each key has one instance. An instance commits its state, its commands and its timeouts together. A late, repeated
- * or unknown reply changes nothing. Compensations run one after the other, in reverse order of the steps.
+ * <p>Each key of a tenant has one instance. An instance commits its state, its commands and its timeouts together. A
+ * repeated or unknown reply changes nothing. Compensations run one after the other, in reverse order of the steps.
  *
  * <p>{@link #named} makes the only implementation; applications do not write their own.
  *
@@ -40,10 +40,25 @@ public interface Saga<S extends Record> extends Steps<S, Saga<S>> {
      *
      * @param event a record with {@link dev.tidings.EventType}, a sealed interface of such records, or the class of an
      *     {@link dev.tidings.EventClass}
-     * @param key the business key, 1 to 255 characters. A second event with the same key begins nothing
+     * @param key the business key, 1 to 255 characters. A second event with the same key begins nothing. It becomes
+     *     a dead letter if the instance has failed, or has begun with another state
      * @param state the first state of the instance
      */
     <E> Saga<S> startedBy(Class<E> event, Function<? super E, ?> key, Function<? super E, S> state);
+
+    /** Declares that only the first start event of a key matters, so that no later one becomes a dead letter. */
+    Saga<S> skipRepeatedStarts();
+
+    /**
+     * Names the extension that tells tenants apart. Default: {@code tenant}, if the application propagates it. Each
+     * tenant has its own keys, and a wait ignores the events of other tenants. An event without a tenant counts for all.
+     *
+     * @param extension one that the application propagates
+     */
+    Saga<S> within(String extension);
+
+    /** Declares that keys are unique among all tenants, and that the event of any tenant may end a wait. */
+    Saga<S> acrossTenants();
 
     /**
      * Sets how long an instance may run before it is compensated. Default: no limit. The deadline no longer applies

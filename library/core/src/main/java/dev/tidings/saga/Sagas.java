@@ -11,9 +11,17 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Sagas {
 
-    /** Returns the saga with this name and business key, or null. */
+    /**
+     * Returns the saga with this name and business key, or null.
+     *
+     * @throws IllegalStateException if several tenants have such a saga
+     */
     @Nullable
     SagaView find(String name, String key);
+
+    /** Returns the saga of one {@linkplain Saga#within tenant} with this name and business key, or null. */
+    @Nullable
+    SagaView find(String name, String key, String tenant);
 
     /** Returns the saga with this id, or null. */
     @Nullable

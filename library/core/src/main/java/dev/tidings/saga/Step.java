@@ -37,19 +37,26 @@ public interface Step<S, R> {
     Step<S, R> retry(Backoff retry);
 
     /**
-     * Maps a reply to an outcome. Default: any reply completes the step. Must be pure; it may be called more than once.
+     * Maps a reply to an outcome. Must be pure; it may be called more than once. Required if the reply has several
+     * cases, a boolean or an enum. Otherwise the reply completes the step.
      */
     Step<S, R> onReply(BiFunction<? super S, ? super R, Outcome<S>> onReply);
 
     /**
      * Sets the command that undoes the step. The owner of the step's command must handle it. The saga also sends it if
-     * it does not know whether the step was done. By default, any reply means that the step is undone.
+     * it does not know whether the step was done. If the participant has replied meanwhile, the saga applies that reply
+     * and makes the command again, before anything is undone.
+     *
+     * <p>A refused step is undone too if its handler has changed rows, has published, or has an intent.
      */
     <U, C extends Record & Command<U>> Step<S, R> compensation(Class<C> command, Function<? super S, ? extends C> undo);
 
     /** Sets the command that undoes the step, and its options. Otherwise as {@link #compensation(Class, Function)}. */
     <U, C extends Record & Command<U>> Step<S, R> compensation(
             Class<C> command, Function<? super S, ? extends C> undo, UnaryOperator<Compensation<S, U>> options);
+
+    /** Declares that a refusal needs no compensation, although the participant may write something, such as a log. */
+    Step<S, R> harmlessRefusals();
 
     /** Declares that the step only reads, so that nothing needs to be undone. */
     Step<S, R> readOnly();

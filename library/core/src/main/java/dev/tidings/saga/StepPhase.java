@@ -10,7 +10,7 @@ public enum StepPhase {
     SKIPPED,
     /** The participant refused the step and changed nothing. Or a wait has failed. */
     REFUSED,
-    /** The step may have taken effect: no reply came in time, or the saga failed before the reply. */
+    /** The step may have taken effect: no reply came in time, or the participant has changed something and refused. */
     UNKNOWN,
     /** The command that undoes the step was sent. */
     COMPENSATING,

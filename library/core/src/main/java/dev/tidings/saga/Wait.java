@@ -65,9 +65,8 @@ public interface Wait<S> {
     Wait<S> keepEarlyEvents(Duration time);
 
     /**
-     * Lets an event count only if it has the same value of an extension as the saga's context. Use it if keys are
-     * unique only within a tenant. The name and the value become a part of the key. The key of {@link
-     * Saga#startedBy} must still be unique among all tenants; a start event that breaks this is a dead letter.
+     * Lets an event count only if it has the same value of an extension as the saga's context. Unlike {@link
+     * Saga#within}, this also ignores an event that lacks the extension. The name and the value become a part of the key.
      *
      * @param extension one that the application propagates, such as {@code tenant}
      */

@@ -80,6 +80,7 @@ final class OrderSaga {
                                     case ProcessPayment.Declined(var reason) ->
                                         refused(s, "the payment was declined: " + reason);
                                 })
+                                .harmlessRefusals()
                                 .compensation(
                                         RefundPayment.class,
                                         s -> new RefundPayment(s.orderId()),

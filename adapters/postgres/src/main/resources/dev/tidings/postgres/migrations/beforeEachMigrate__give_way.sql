@@ -4,7 +4,7 @@ do $$
 begin
     if to_regproc(format('%I.store_last_migration', current_schema())) is not null then
         -- Flyway also runs this file before the application's own migrations, if it has both locations.
-        if store_last_migration() >= 38 then
+        if store_last_migration() >= 39 then
             return;
         end if;
     end if;

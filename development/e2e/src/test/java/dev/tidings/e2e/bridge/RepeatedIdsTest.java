@@ -1,18 +1,14 @@
 package dev.tidings.e2e.bridge;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.function.Consumer;
-import java.util.Base64;
-import dev.tidings.Subject;
-import dev.tidings.Personal;
-import dev.tidings.EventType;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.EventType;
 import dev.tidings.ForeignMessage;
+import dev.tidings.Personal;
 import dev.tidings.PublishOptions;
 import dev.tidings.RetryAfter;
+import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.deadletter.DeadLetter;
@@ -21,9 +17,14 @@ import dev.tidings.e2e.bridge.Harbour.Weighed;
 import dev.tidings.e2e.change.Transport;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The inbox tells a copy of a message from another message with its id. */
@@ -86,8 +87,8 @@ class RepeatedIdsTest {
         var tidings = harbour.start(Subscription.of(harbour.queue).on(Routed.class, (message, tx) -> {}));
 
         for (var ports : List.of(List.of("Kiel", "Oslo"), List.of("Oslo", "Kiel")))
-            tidings.inTransaction(tx ->
-                    tx.publish(new Routed("ship-0", ports), PublishOptions.none().id("a")));
+            tidings.inTransaction(tx -> tx.publish(
+                    new Routed("ship-0", ports), PublishOptions.none().id("a")));
 
         awaitParked(tidings);
     }
@@ -98,22 +99,25 @@ class RepeatedIdsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void another_personal_value_is_other_data_and_a_new_ciphertext_is_not(boolean waits) {
+        var names = new CopyOnWriteArrayList<String>();
         var tidings = harbour.start(harbour.builder()
                 .masterKeys(Base64.getEncoder().encodeToString(new byte[32]))
                 .subscribe(Subscription.of(harbour.queue).on(Crewed.class, (message, tx) -> {
+                    names.add(message.data().name());
                     if (waits) throw new RetryAfter(Duration.ofHours(1));
                 })));
         Consumer<String> publish = name -> tidings.inTransaction(tx ->
                 tx.publish(new Crewed("sailor-1", name), PublishOptions.none().id("a")));
         publish.accept("Ada");
-        await().until(() -> harbour.count(waits ? "unhandled" : "inbox") == 1);
+        await().until(() -> harbour.count(waits ? "unhandled" : "inbox") > 0);
 
         publish.accept("Ada");
         publish.accept("Grace");
 
         awaitParked(tidings);
         tidings.inTransaction(tx -> tx.publish(new Crewed("sailor-2", "Linus")));
-        await().until(() -> harbour.count(waits ? "unhandled" : "inbox") >= (waits ? 3 : 2));
+        await().until(() -> names.contains("Linus"));
+        assertThat(names).containsExactly("Ada", "Linus");
         assertThat(Harbour.deadLetters(tidings)).hasSize(1);
     }
 

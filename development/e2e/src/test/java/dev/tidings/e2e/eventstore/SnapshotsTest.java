@@ -167,7 +167,9 @@ class SnapshotsTest {
                 n -> new Ordered(new LinkedHashSet<>(List.of(n, 0)), new TreeSet<>(List.of(n, 0)), Set.of(9, 8, 7)),
                 s -> s.bids().first());
 
-        assertThat(evolved).as("events 1 to 4, once to load or to save").isEqualTo(4);
+        assertThat(evolved)
+                .as("events 1 to 4, once to load or to save, and in two probes")
+                .isEqualTo(4 + 2 + 4);
         assertThat(lines.list).isEmpty();
     }
 
@@ -193,7 +195,9 @@ class SnapshotsTest {
     void a_state_with_an_array_keeps_its_snapshots() {
         count(WithArray.class, n -> new WithArray(new int[] {n}), s -> s.numbers()[0]);
 
-        assertThat(evolved).as("events 1 to 4, once to load or to save").isEqualTo(4);
+        assertThat(evolved)
+                .as("events 1 to 4, once to load or to save, and in two probes")
+                .isEqualTo(4 + 2 + 4);
         assertThat(lines.list).isEmpty();
     }
 

@@ -330,7 +330,7 @@ abstract class ErasedStaysErasedCases {
         exchangeLetter(new ForwardingStore(store()) {
             @Override
             public Answers answers() {
-                return erasingAt("open", Answers.class, super.answers());
+                return erasingAt("openAndCount", Answers.class, super.answers());
             }
         });
 

@@ -96,7 +96,8 @@ final class WithStore extends Assembly {
         direct.addTo(housekeeping.housekeeper);
         this.acceptor = newAcceptor(subscriptions, consumers, housekeeping, forwarders);
 
-        var parts = new ArrayList<>(connecting(topologyOf(consumers), ownedOf(subscriptions), housekeeping));
+        var parts =
+                new ArrayList<>(connecting(topologyOf(consumers), ownedOf(subscriptions), housekeeping, projections));
         parts.add(Part.startedBy(forwarders::start).at(DISCONNECT, forwarders::close));
         parts.add(Part.startedBy(housekeeping::startHealing)); // after a restore, it holds the timers of sagas
         if (sagas != null)
@@ -117,9 +118,13 @@ final class WithStore extends Assembly {
     }
 
     /** Returns the parts that start first, up to the relay. */
-    private List<Part> connecting(Topology topology, OwnedQueues queues, Housekeeping housekeeping) {
+    private List<Part> connecting(
+            Topology topology, OwnedQueues queues, Housekeeping housekeeping, EventEngine projections) {
         return List.of(
                 Part.startedBy(() -> contact.verify(store, format)),
+                Part.startedBy(() -> {
+                    if (contact.isDatabaseUp()) projections.verify();
+                }),
                 Part.startedBy(housekeeping::reportArchive),
                 Part.startedBy(() -> contact.connect(broker, topology, queues, housekeeping.changes))
                         .at(DISCONNECT, broker::close),

@@ -205,7 +205,8 @@ final class ConsumerFactory {
 
     private Pipeline pipelineOf(QueueSubscription subscription, HandledTypes handled, Deduplication deduplication) {
         var queue = subscription.queue();
-        var handlers = new Handlers(handled, subscription, store == null ? null : store.answers(), parts.format());
+        var handlers = new Handlers(
+                handled, subscription, store == null ? null : store.answers(), parts.format(), parts.types());
         boolean isOnce = store != null && (subscription.isOnce() || subscription.isOwn());
         var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter, isOnce);
         if (subscription.isOnPlatformThreads()) calls = calls.onPlatformThreads();

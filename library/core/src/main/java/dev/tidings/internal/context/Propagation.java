@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -29,7 +30,7 @@ public final class Propagation {
 
     /** Tidings sets these for one message only, or passes them on by itself. */
     private static final Pattern OWN_EXTENSIONS = Pattern.compile(
-            "trace(parent|state)|returnaddress|reply(to|correlation|bare)|saga(id|step|attempt|undoes|newround)");
+            "trace(parent|state)|returnaddress|reply(to|correlation|bare)|saga(id|step|attempt|undoes|newround|lacksreply|wrote)");
 
     /** The broker or Tidings acts on these. */
     private static final Pattern OWN_HEADERS = Pattern.compile("CC|BCC|trace(parent|state)|cloudEvents[_:].*"
@@ -80,6 +81,13 @@ public final class Propagation {
 
     public boolean has(String name) {
         return names.contains(name);
+    }
+
+    public List<String> namesButBaggage() {
+        return names.stream()
+                .filter(name -> !name.equals(Baggage.NAME))
+                .sorted()
+                .toList();
     }
 
     boolean hasBaggage() {

@@ -25,6 +25,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts records of the application to stored events and back. Thread-safe. */
@@ -54,11 +55,11 @@ final class EventCodec {
     private record Stored<T>(StreamId stream, long version, long position, Message<T> message)
             implements StoredEvent<T> {}
 
-    List<String> typesWithTaggedElements() {
+    /** Returns the marks of each type that has tags. */
+    Map<String, String> tagMarks() {
         return types.all().stream()
-                .filter(type -> EventTags.hasElements(type.dataClass()))
-                .map(MessageType::name)
-                .toList();
+                .filter(type -> !EventTags.marksOf(type.dataClass()).isEmpty())
+                .collect(Collectors.toMap(MessageType::name, type -> EventTags.marksOf(type.dataClass())));
     }
 
     Interception interception() {

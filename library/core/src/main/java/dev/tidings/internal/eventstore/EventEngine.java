@@ -1,6 +1,8 @@
 package dev.tidings.internal.eventstore;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.StoreException;
+import dev.tidings.UnavailableException;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.eventstore.PersonErased;
 import dev.tidings.eventstore.Projection;
@@ -32,6 +34,7 @@ public final class EventEngine {
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private final EventJournal events;
+    private final ProjectionPast past;
     private final UnitOfWork work;
     private final Environment environment;
     private final List<ProjectionRunner> runners = new ArrayList<>();
@@ -61,6 +64,7 @@ public final class EventEngine {
                 this::define,
                 () -> application.transactions().isActive() || !areDefined(),
                 () -> runners.forEach(ProjectionRunner::expectEvents)));
+        this.past = parts.past();
         this.work = parts.work().bookkeeping();
         this.environment = parts.environment();
         var names = new HashSet<String>();
@@ -98,7 +102,8 @@ public final class EventEngine {
                         parts.work(),
                         parts.watch(),
                         parts.environment(),
-                        new ShardGate()));
+                        new ShardGate(),
+                        new ProjectionPast(projections, store.projectionLog(), store.events())));
     }
 
     private static boolean isFirst(Projection projection, Collection<Projection> all) {
@@ -123,6 +128,19 @@ public final class EventEngine {
 
     public EventStore events() {
         return events;
+    }
+
+    /**
+     * Compares the projections with their past. If the database does not answer, each does that before it runs.
+     *
+     * @throws ConfigurationException if one would apply stored events twice, or leave some out
+     */
+    public void verify() {
+        try {
+            past.requireAll();
+        } catch (UnavailableException | StoreException e) {
+            log.debug("projections are not compared yet: {}", e.toString());
+        }
     }
 
     /**

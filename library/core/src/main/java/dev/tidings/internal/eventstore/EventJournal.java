@@ -50,6 +50,7 @@ final class EventJournal implements EventStore {
     private final Parts parts;
     private final EventLog log;
     private final EventCodec codec;
+    private final StoredTags tags;
     private final Decisions decisions;
     private final Horizon horizon;
 
@@ -79,7 +80,8 @@ final class EventJournal implements EventStore {
         this.parts = parts;
         this.log = parts.store().events();
         this.codec = parts.codec();
-        this.decisions = new Decisions(log, codec, parts.format(), this::append);
+        this.tags = new StoredTags(log, codec, parts.environment());
+        this.decisions = new Decisions(log, codec, parts.format(), tags, this::append);
         this.horizon = new Horizon(parts.store().retention(), parts.environment());
     }
 
@@ -264,7 +266,7 @@ final class EventJournal implements EventStore {
     }
 
     void completeTags() {
-        decisions.completeTags();
+        tags.complete();
     }
 
     @Override

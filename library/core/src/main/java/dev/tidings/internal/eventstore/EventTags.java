@@ -3,6 +3,7 @@ package dev.tidings.internal.eventstore;
 import dev.tidings.AttributeRules;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Personal;
+import dev.tidings.eventstore.Boundary;
 import dev.tidings.eventstore.Tag;
 import dev.tidings.eventstore.Tagged;
 import dev.tidings.internal.records.Marks;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedCollection;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@link Tagged} components of events. */
@@ -67,10 +70,6 @@ final class EventTags {
         return isA(Collection.class, type) || isA(Optional.class, type) ? elementOf(argumentOf(type)) : type;
     }
 
-    private static boolean isCollection(Type type) {
-        return isA(Collection.class, type) || (isA(Optional.class, type) && isCollection(argumentOf(type)));
-    }
-
     private static boolean isA(Class<?> container, Type type) {
         return type instanceof ParameterizedType generic && container.isAssignableFrom((Class<?>) generic.getRawType());
     }
@@ -79,10 +78,25 @@ final class EventTags {
         return ((ParameterizedType) type).getActualTypeArguments()[0];
     }
 
-    /** Returns whether events of this type have a tag for each element of a collection. */
-    static boolean hasElements(Class<?> type) {
+    /** Returns the marks of a type as a text; empty if it has none. */
+    static String marksOf(Class<?> type) {
         return COMPONENTS.get(type).stream()
-                .anyMatch(each -> isCollection(each.accessor().getGenericReturnType()));
+                .map(each -> each.tag() + "=" + each.accessor().getName())
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
+    static Stream<String> namesIn(Class<?> type) {
+        return COMPONENTS.get(type).stream().map(Component::tag);
+    }
+
+    /** Returns false if the store has found an event only by a tag whose mark has moved to another component. */
+    static boolean isIn(Boundary<?> boundary, Record event) {
+        var tags = of(event);
+        return boundary.anyOf().stream()
+                .anyMatch(all -> all.stream()
+                        .allMatch(tag -> tags.contains(tag.toString())
+                                || tags.stream().noneMatch(each -> each.startsWith(tag.name() + ":"))));
     }
 
     /** @throws ConfigurationException if a type has invalid or too many tags */

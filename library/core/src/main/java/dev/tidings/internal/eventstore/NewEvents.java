@@ -143,8 +143,7 @@ final class NewEvents {
         if (lastFailure != null) return park(event, lastFailure);
         int died = deaths.at(mine, event.position());
         if (died >= MOST_DEATHS)
-            return park(
-                    event, new IllegalStateException(MOST_DEATHS + " instances ended while they handled this event"));
+            return park(event, new IllegalStateException(MOST_DEATHS + ParkedStreams.ENDED_INSTANCES));
         // An event that only fails must not hold up the others at each attempt, until one more death would park it.
         boolean onlyFails = attempts.isFailing(event) && died < MOST_DEATHS - 1;
         if (!onlyFails && !turn.admits(event.stream(), event.version(), died)) return ShardGate.WAIT;

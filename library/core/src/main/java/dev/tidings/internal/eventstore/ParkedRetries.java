@@ -55,10 +55,7 @@ final class ParkedRetries {
         var stream = left.stream();
         var known = parked.get(stream);
         if (known.retries() >= ParkedStreams.MOST_RETRIES) {
-            park(
-                    left,
-                    new IllegalStateException(ParkedStreams.MOST_RETRIES
-                            + " retries ended without a result: the instance ended, or a database did not answer"));
+            park(left, new IllegalStateException(ParkedStreams.MOST_RETRIES + ParkedStreams.ENDED_RETRIES));
             return;
         }
         if (!turn.admits(stream, left.version(), known.retries())) return;

@@ -9,6 +9,7 @@ import dev.tidings.internal.store.ProjectionLog;
 import dev.tidings.internal.store.ProjectionLog.Parked;
 import dev.tidings.internal.store.ProjectionLog.Shard;
 import dev.tidings.internal.text.HiddenTexts;
+import dev.tidings.spi.Environment;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The streams that a shard skips, because one of their events has failed on every attempt. For one thread. */
 final class ParkedStreams {
@@ -28,11 +30,19 @@ final class ParkedStreams {
     private static final String LATE_ERASURE =
             "If this person has registered again, rebuild the projection: a retry deletes the new data too. ";
 
+    /** Parts of the reasons for events that may end the process. Only a person has them tried again. */
+    static final String ENDED_INSTANCES = " instances ended while they handled this event";
+
+    static final String ENDED_RETRIES =
+            " retries ended without a result: the instance ended, or a database did not answer";
+
+    private final AutomaticRetries automatic;
     private final ProjectionLog log;
     private final Shard shard;
     private final Map<StreamId, Parked> parked = new HashMap<>();
 
-    ParkedStreams(ProjectionLog log, Shard shard) {
+    ParkedStreams(ProjectionLog log, Shard shard, Environment environment) {
+        this.automatic = new AutomaticRetries(environment);
         this.log = log;
         this.shard = shard;
     }
@@ -40,6 +50,7 @@ final class ParkedStreams {
     void read() {
         parked.clear();
         for (var each : log.parked(shard)) parked.put(each.stream().stream(), each);
+        automatic.keepOnly(parked.keySet());
     }
 
     Parked get(StreamId stream) {
@@ -51,15 +62,21 @@ final class ParkedStreams {
     }
 
     /**
-     * Returns a stream to try again: a person has requested it, or it has waited for a version of the application that
-     * handles its event.
+     * Returns a stream to try again: a person has requested it, it has waited for a version of the application that
+     * handles its event, or its pause is over.
      */
     Optional<ParkedStream> nextRetry(Set<String> handled) {
         return parked.values().stream()
                 .filter(each -> each.stream().isRetryRequested()
-                        || (each.awaited() != null && handled.contains(each.awaited())))
+                        || (each.awaited() == null ? isDue(each.stream()) : handled.contains(each.awaited())))
                 .map(Parked::stream)
                 .findFirst();
+    }
+
+    private boolean isDue(ParkedStream left) {
+        return automatic.isDue(left.stream())
+                && Stream.of(ENDED_INSTANCES, ENDED_RETRIES, LATE_ERASURE, OutOfMemoryError.class.getName())
+                        .noneMatch(left.why()::contains);
     }
 
     void park(Connection transaction, EventRecord event, Throwable failure) throws SQLException {
@@ -76,6 +93,7 @@ final class ParkedStreams {
         var left = new ParkedStream(stream, version, reason, false);
         log.park(transaction, shard, left, awaited);
         parked.put(stream, new Parked(left, awaited, 0));
+        automatic.failed(stream);
     }
 
     void beginRetry(Connection transaction, StreamId stream) throws SQLException {
@@ -95,8 +113,12 @@ final class ParkedStreams {
     /** The transaction of {@link #storeProgress} has committed. */
     void progressed(Parked before, OptionalLong next) {
         var stream = before.stream().stream();
-        if (next.isEmpty()) parked.remove(stream);
-        else parked.put(stream, new Parked(at(before.stream(), next.getAsLong()), before.awaited(), 0));
+        if (next.isPresent()) {
+            parked.put(stream, new Parked(at(before.stream(), next.getAsLong()), before.awaited(), 0));
+            return;
+        }
+        parked.remove(stream);
+        automatic.succeeded(stream);
     }
 
     private static ParkedStream at(ParkedStream left, long version) {

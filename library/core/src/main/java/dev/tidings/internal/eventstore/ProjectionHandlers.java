@@ -15,6 +15,7 @@ import dev.tidings.internal.publish.StableIds;
 import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.UnitOfWork;
+import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,14 @@ final class ProjectionHandlers {
                     throw new ConfigurationException("Projection " + projection.name() + " handles " + each.name()
                             + " twice: by its own handler and by that of an interface. Remove one.");
         });
+    }
+
+    static List<String> typesOf(Set<Class<?>> handled) {
+        return handled.stream()
+                .flatMap(type -> MessageTypes.of(type).all().stream())
+                .map(MessageType::name)
+                .sorted()
+                .toList();
     }
 
     Set<String> types() {

@@ -58,7 +58,8 @@ final class ProjectionRunner {
             UnitOfWork work,
             HandlerWatch watch,
             Environment environment,
-            ShardGate gate) {}
+            ShardGate gate,
+            ProjectionPast past) {}
 
     /**
      * @param isFirst whether the application has no earlier version of the projection
@@ -75,9 +76,8 @@ final class ProjectionRunner {
                 isFirst,
                 settings.startsNow(),
                 settings.tables());
-        this.shardLease =
-                new ShardLease(registration, shard, new Owner(owner, handlers.types()), settings.lease(), parts);
-        this.parked = new ParkedStreams(parts.progress(), shard);
+        this.shardLease = new ShardLease(projection, registration, shard, new Owner(owner, handlers.types()), parts);
+        this.parked = new ParkedStreams(parts.progress(), shard, parts.environment());
         this.task = BackgroundTask.of(
                 "tidings-projection-" + shardLease.name(),
                 parts.environment(),

@@ -2,6 +2,7 @@ package dev.tidings.internal.eventstore;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.eventstore.Projection;
 import dev.tidings.internal.store.ProjectionLog;
 import dev.tidings.internal.store.ProjectionLog.Lease;
 import dev.tidings.internal.store.ProjectionLog.Owner;
@@ -14,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,10 @@ final class ShardLease {
     private static final Duration UNTIL_UNLOCKED = Duration.ofSeconds(1);
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(10);
 
+    /** An instance without the shard looks this often whether the projection has got another name. */
+    private static final Duration BETWEEN_REGISTRATIONS = Duration.ofSeconds(30);
+
+    private final Supplier<ProjectionPast.Start> preparation;
     private final Registration registration;
     private final Shard shard;
     private final Owner owner;
@@ -37,6 +43,7 @@ final class ShardLease {
     private final Environment environment;
     private volatile boolean isDefined;
     private boolean isRegistered;
+    private long registeredAt;
     private boolean hasClaimed;
     private @Nullable Lease current;
     private long claimedAt;
@@ -45,11 +52,13 @@ final class ShardLease {
     /** The length of the lease that decides how long a transaction may be silent. */
     private Duration lengthForSilence;
 
-    ShardLease(Registration registration, Shard shard, Owner owner, Duration length, ProjectionRunner.Parts parts) {
+    ShardLease(
+            Projection projection, Registration registration, Shard shard, Owner owner, ProjectionRunner.Parts parts) {
+        this.preparation = () -> parts.past().prepare(projection);
         this.registration = registration;
         this.shard = shard;
         this.owner = owner;
-        this.length = length;
+        this.length = projection.settings().lease();
         this.lengthForSilence = length;
         this.log = parts.progress();
         this.unitOfWork = parts.work().bookkeeping();
@@ -80,8 +89,12 @@ final class ShardLease {
         isDefined = true;
     }
 
-    private void register() throws Exception {
-        if (isRegistered) return;
+    /** Returns false while the projection runs under another name. */
+    private boolean register() throws Exception {
+        if (isRegistered) return true;
+        var start = preparation.get();
+        if (start == ProjectionPast.Start.WAIT) return false;
+        if (start == ProjectionPast.Start.RENAMED) isDefined = false;
         unitOfWork.callAll(batch -> {
             define(batch.connection());
             return shard;
@@ -89,6 +102,8 @@ final class ShardLease {
         defined();
         log.register(registration);
         isRegistered = true;
+        registeredAt = environment.nanoTime();
+        return true;
     }
 
     /** Returns the name of the shard in the log. */
@@ -118,7 +133,7 @@ final class ShardLease {
      */
     @Nullable
     Lease claim() throws Exception {
-        register();
+        if (!register()) return null;
         long now = environment.nanoTime();
         if (current != null && now - claimedAt < renewal().toNanos()) return current;
         current = log.claim(shard, owner, length);
@@ -126,6 +141,7 @@ final class ShardLease {
         if (current != null) savedPosition = current.position();
         // A failover before the first claim is not reported, and may have lost the registration.
         if (current == null && !hasClaimed) forgetAll();
+        if (current == null && now - registeredAt > BETWEEN_REGISTRATIONS.toNanos()) isRegistered = false;
         hasClaimed = true;
         return current;
     }

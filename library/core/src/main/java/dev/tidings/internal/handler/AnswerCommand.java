@@ -21,6 +21,7 @@ import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
+import java.sql.SQLException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
  * answer. A command that arrives after its compensation is ignored. Outside a saga, it replies to the requester,
  * and stores no answer. Thread-safe.
  *
+ * @param replies all types of the application, because a compensation may have to send the reply to its step
  * @param requester gives null if no requester gets a reply
  */
 record AnswerCommand<C, R>(
@@ -50,12 +52,29 @@ record AnswerCommand<C, R>(
             replyOutsideSaga(message, tx);
             return;
         }
+        if (address.undoes() || withdraws(message, address, tx)) undo(message, address.ofCompensation(), tx);
+        else act(message, address, tx);
+    }
+
+    /** Returns whether a command stands for its compensation. After an intent, only the handler can find the reply. */
+    private boolean withdraws(Message<C> command, ReturnAddress address, Transaction tx) throws SQLException {
+        if (!lacksReply(command)) return false;
         var entry = answers.open(tx.connection(), address.saga(), address.step());
+        return entry.done() != null || !entry.needsUndoing(address.round());
+    }
+
+    static boolean lacksReply(Message<?> command) {
+        return command.extensions().containsKey(ReturnAddress.LACKS_REPLY);
+    }
+
+    private void begin(ReturnAddress address, String phase, Transaction tx) {
         KeyedFormat.requireNoErasure(format, tx::connection); // the lock may have taken long
-        var phase = address.undoes() ? "undo " + address.round() : "do";
         OwnedTransaction.deriveIds(tx, StableIds.Origin.ofStep(address.saga(), address.step(), phase));
-        if (address.undoes()) undo(message, address, entry, tx);
-        else act(message, address, entry, tx);
+    }
+
+    /** Returns whether a compensation must not run, because its saga has made it without a reply that exists. */
+    static boolean asksForReply(Message<?> compensation, ReturnAddress address, Entry entry) {
+        return lacksReply(compensation) && entry.done() != null && !entry.isUndone(address.round());
     }
 
     /** Returns a handler that only sends a stored answer. */
@@ -64,8 +83,10 @@ record AnswerCommand<C, R>(
             var address = ReturnAddress.of(message);
             if (address == null) return;
             var entry = answers.open(tx.connection(), address.saga(), address.step());
-            var kept = address.undoes() ? entry.undone() : entry.undone() == null ? entry.done() : null;
-            if (kept != null) answer(address, kept, tx);
+            boolean undoes = address.undoes() || lacksReply(message);
+            var undone = entry.undone();
+            if (undoes ? asksForReply(message, address, entry) : undone == null) answerStep(address, entry, tx);
+            else if (undoes && undone != null) answer(address.ofCompensation(), undone, tx);
         };
     }
 
@@ -77,21 +98,45 @@ record AnswerCommand<C, R>(
         tx.publish(reply, address.onto(PublishOptions.none()));
     }
 
-    private void act(Message<C> message, ReturnAddress address, Entry entry, Transaction tx) throws Exception {
+    private void act(Message<C> message, ReturnAddress address, Transaction tx) throws Exception {
+        long seen = OwnedTransaction.seenChangesIn(tx);
+        var opened = answers.openAndCount(tx.connection(), address.saga(), address.step());
+        var entry = opened.entry();
+        begin(address, "do", tx);
         if (entry.undone() != null) {
             log.info("command ignored, {}; its compensation came first", message);
             return; // nobody waits for an answer any more
         }
         if (entry.done() != null) {
-            answer(address, requireNonNull(entry.done()), tx);
+            answerStep(address, entry, tx);
             return;
         }
         var reply = handle(message, tx);
+        boolean hasWritten = entry.begun()
+                || OwnedTransaction.seenChangesIn(tx) != seen
+                || answers.changedRows(tx.connection()) != opened.changedRows();
+        if (hasWritten) entry = entry.begin();
         keep(address, entry.done(kept(reply, tx)), tx);
-        answer(address, reply, tx);
+        answerStep(address, reply, hasWritten, tx);
     }
 
-    private void undo(Message<C> message, ReturnAddress address, Entry entry, Transaction tx) throws Exception {
+    private void answerStep(ReturnAddress address, Entry entry, Transaction tx) {
+        var done = entry.done();
+        if (done != null) answerStep(address, reply(done, tx), entry.begun(), tx);
+    }
+
+    private static void answerStep(ReturnAddress address, Record reply, boolean hasWritten, Transaction tx) {
+        var options = address.ofStep().onto(PublishOptions.none());
+        tx.publish(reply, hasWritten ? options.extension(ReturnAddress.WROTE, "true") : options);
+    }
+
+    private void undo(Message<C> message, ReturnAddress address, Transaction tx) throws Exception {
+        var entry = answers.open(tx.connection(), address.saga(), address.step());
+        begin(address, "undo " + address.round(), tx);
+        if (asksForReply(message, address, entry)) {
+            answerStep(address, entry, tx);
+            return;
+        }
         if (entry.isUndone(address.round())) {
             answer(address, requireNonNull(entry.undone()), tx);
             return;

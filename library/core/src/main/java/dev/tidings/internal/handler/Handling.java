@@ -28,7 +28,7 @@ public final class Handling {
     private record Lists(@Nullable BatchHandler<?> handler) {}
 
     private interface Binding {
-        Bound to(@Nullable Answers answers, MessageFormat format, AllowedReplies allowed);
+        Bound to(@Nullable Answers answers, MessageFormat format, MessageTypes types, AllowedReplies allowed);
     }
 
     /**
@@ -114,7 +114,7 @@ public final class Handling {
 
     private static Handling by(MessageHandler<?> handler, @Nullable KeptContext context, TransactionSettings settings) {
         return new Handling(
-                (answers, format, allowed) ->
+                (answers, format, types, allowed) ->
                         new Bound(null, (permit, incoming) -> permit.around(handler), null, context, settings, false),
                 UnaryOperator.identity(),
                 null,
@@ -122,7 +122,8 @@ public final class Handling {
     }
 
     public static Handling keptBy(Bookkeeper keeper) {
-        return new Handling((answers, format, allowed) -> boundTo(keeper), UnaryOperator.identity(), null, false);
+        return new Handling(
+                (answers, format, types, allowed) -> boundTo(keeper), UnaryOperator.identity(), null, false);
     }
 
     public static Bound boundTo(Bookkeeper keeper) {
@@ -137,9 +138,9 @@ public final class Handling {
             @Nullable MessageHandler<? super C> intent,
             CommandHandler<? super C, ? extends R> handler) {
         var replies = MessageTypes.repliesTo(command);
-        var types = MessageTypes.of(replies, NothingToUndo.class);
+        var unused = MessageTypes.of(replies); // refuses an invalid type early
         return new Handling(
-                (answers, format, allowed) -> {
+                (answers, format, types, allowed) -> {
                     var kept = requireNonNull(answers, "answers");
                     return new Bound(
                             intent == null ? null : new KeepIntent<C>(intent, kept),
@@ -193,7 +194,7 @@ public final class Handling {
     }
 
     /** @param answers null only if nothing is answered */
-    public Bound with(@Nullable Answers answers, MessageFormat format) {
-        return binding.to(answers, format, allowed).around(around);
+    public Bound with(@Nullable Answers answers, MessageFormat format, MessageTypes types) {
+        return binding.to(answers, format, types, allowed).around(around);
     }
 }

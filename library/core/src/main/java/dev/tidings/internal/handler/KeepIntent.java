@@ -26,9 +26,11 @@ record KeepIntent<C>(MessageHandler<? super C> intent, Answers answers) implemen
         }
         var entry = answers.open(tx.connection(), address.saga(), address.step());
         if (address.undoes()) {
-            if (entry.needsUndoing(address.round())) keep(message, tx);
+            if (entry.needsUndoing(address.round()) && !AnswerCommand.asksForReply(message, address, entry))
+                keep(message, tx);
             return;
         }
+        if (AnswerCommand.lacksReply(message)) return; // it only asks for its reply
         if (entry.begun() || entry.done() != null || entry.undone() != null) return;
         OwnedTransaction.deriveIds(tx, StableIds.Origin.ofStep(address.saga(), address.step(), "intend"));
         keep(message, tx);

@@ -36,7 +36,8 @@ public final class Fingerprints {
             var mac = Mac.getInstance("HmacSHA256");
             mac.init(key.key());
             collecting.byCiphertext.put(
-                    encrypted, ByteBuffer.wrap(mac.doFinal(plain.getBytes(UTF_8))).getLong());
+                    encrypted,
+                    ByteBuffer.wrap(mac.doFinal(plain.getBytes(UTF_8))).getLong());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("This JVM does not support HMAC-SHA256", e);
         }

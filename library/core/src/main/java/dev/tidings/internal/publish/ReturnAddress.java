@@ -40,6 +40,15 @@ public record ReturnAddress(String queue, String saga, String step, int attempt,
     /** {@code true} on a command whose saga sends the same id again after a restore. A duplicate then gets the answer again. */
     public static final String REPEATS = "sagarepeats";
 
+    /**
+     * {@code true} on a compensation that was made without the reply to its step. It asks for that reply first. If the
+     * compensation cannot be made without the reply, the step's own command asks in its place.
+     */
+    public static final String LACKS_REPLY = "sagalacksreply";
+
+    /** {@code true} on a reply whose handler has changed something, so that even a refusal needs its compensation. */
+    public static final String WROTE = "sagawrote";
+
     public ReturnAddress {
         requireNonNull(queue, "queue");
         requireNonNull(saga, "saga");
@@ -71,6 +80,16 @@ public record ReturnAddress(String queue, String saga, String step, int attempt,
                 .extension(ATTEMPT, Integer.toString(attempt));
         if (undoes) with = with.extension(UNDOES, "true");
         return round == 0 ? with : with.extension(ROUND, Integer.toString(round));
+    }
+
+    /** Returns the address for the step's own reply, when a compensation has asked for it. */
+    public ReturnAddress ofStep() {
+        return new ReturnAddress(queue, saga, step, attempt, false, round);
+    }
+
+    /** Returns the address for a reply to the compensation, when the step's command has come in its place. */
+    public ReturnAddress ofCompensation() {
+        return new ReturnAddress(queue, saga, step, attempt, true, round);
     }
 
     public static boolean isQueue(String name) {

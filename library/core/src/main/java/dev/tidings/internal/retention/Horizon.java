@@ -91,10 +91,24 @@ public final class Horizon {
         return new Answers() {
             @Override
             public Entry open(Connection transaction, String saga, String step) throws SQLException {
-                var entry = answers.open(transaction, saga, step);
+                return remembered(answers.open(transaction, saga, step), transaction, saga);
+            }
+
+            @Override
+            public Counted openAndCount(Connection transaction, String saga, String step) throws SQLException {
+                var counted = answers.openAndCount(transaction, saga, step);
+                return new Counted(remembered(counted.entry(), transaction, saga), counted.changedRows());
+            }
+
+            private Entry remembered(Entry entry, Connection transaction, String saga) {
                 if (entry.equals(Entry.EMPTY))
                     requireRemembered("the saga", saga, timeOf(saga), () -> transaction, SKIP_THE_STEP);
                 return entry;
+            }
+
+            @Override
+            public long changedRows(Connection transaction) throws SQLException {
+                return answers.changedRows(transaction);
             }
 
             @Override

@@ -20,7 +20,7 @@ final class BackwardWalker<S extends Record> {
         draft.compensating(why);
         for (var leaf : draft.saga().steps().leaves().toList())
             if (draft.step(leaf) instanceof Active other && !other.undoes())
-                draft.put(other.settled(StepPhase.UNKNOWN)); // a parallel branch; its reply does not count any more
+                draft.put(other.settled(StepPhase.UNKNOWN)); // a parallel branch; its compensation asks for the reply
         draft.saga().waitSteps().forEach(this::giveUp);
         walk();
     }
@@ -35,9 +35,9 @@ final class BackwardWalker<S extends Record> {
 
     /** Compensates the next step that has taken effect, or may have. Ends the saga if none is left. */
     void walk() throws Exception {
+        if (draft.actives().findAny().isPresent()) return;
         for (var leaf : draft.saga().steps().leaves().toList().reversed()) {
             var reached = draft.step(leaf);
-            if (reached instanceof Active) return;
             if (!(reached instanceof Settled settled) || !mayHaveTakenEffect(settled)) continue;
             if (leaf instanceof CommandStep<S, ?> step && step.step().compensation() != null) {
                 draft.send(step, true, settled.history());

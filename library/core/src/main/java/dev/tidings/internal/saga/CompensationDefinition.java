@@ -10,13 +10,18 @@ import dev.tidings.saga.Step;
 import java.time.Duration;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** The options of a compensation as the engine reads them. Immutable. */
+/**
+ * The options of a compensation as the engine reads them. Immutable.
+ *
+ * @param onReply null if the application has not said
+ */
 record CompensationDefinition<S, U>(
         Class<? extends Command<U>> command,
         Function<? super S, ? extends Command<U>> undo,
         StepDefinition.Patience patience,
-        BiFunction<? super S, ? super U, Outcome<S>> onReply)
+        @Nullable BiFunction<? super S, ? super U, Outcome<S>> onReply)
         implements Compensation<S, U> {
 
     /** Eight attempts within some minutes. */
@@ -28,7 +33,12 @@ record CompensationDefinition<S, U>(
                 requireNonNull(command, "command"),
                 requireNonNull(undo, "undo"),
                 new StepDefinition.Patience(Step.DEFAULT_TIMEOUT, DEFAULT_RETRY),
-                (state, reply) -> Outcome.proceed(state));
+                null);
+    }
+
+    @SuppressWarnings("unchecked") // the engine has read it as the command's reply
+    Outcome<S> outcomeOf(S state, Record reply) {
+        return onReply == null ? Outcome.proceed(state) : onReply.apply(state, (U) reply);
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.tidings.internal.saga;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Command;
+import dev.tidings.StoreException;
+import dev.tidings.UnavailableException;
 import dev.tidings.internal.saga.Node.CommandStep;
 import dev.tidings.internal.saga.Node.Leaf;
 import dev.tidings.internal.saga.StepState.Active;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An instance while a transition changes it, with the effects so far. Used once, by one thread. */
@@ -53,6 +56,8 @@ final class Draft<S extends Record> {
     }
 
     SagaMachine.Decision<S> decision() {
+        // The progress of one branch does not free another one.
+        if (before.status() == SagaStatus.STUCK && actives().anyMatch(Active::isStuck)) status = SagaStatus.STUCK;
         var after = new SagaInstance<>(
                 before.id(),
                 status,
@@ -130,10 +135,30 @@ final class Draft<S extends Record> {
         var look = timeout.compareTo(FIRST_LOOK) < 0 ? timeout : FIRST_LOOK;
         var sent = new Active(step.name(), undoes, history.sent(), now, new Waiting.Departure(now.plus(look)));
         put(sent);
-        Command<?> command = undoes
-                ? requireNonNull(step.step().compensation()).undo().apply(state)
-                : step.asking().apply(state);
-        effects.add(new Effect.Send(sent.command(), history.round(), command));
+        boolean lacksReply = undoes && history.lacksReply();
+        var undo = undoes ? compensationOf(step, lacksReply) : null;
+        // In place of a compensation, the step's own command asks for its reply.
+        var to = new SagaEvent.Sent(step.name(), sent.history().commands(), undo != null);
+        effects.add(new Effect.Send(
+                to,
+                history.round(),
+                lacksReply,
+                undo != null ? undo : step.asking().apply(state)));
+    }
+
+    /** Returns null if the compensation needs a value of the reply that the state lacks. */
+    private @Nullable Command<?> compensationOf(CommandStep<S, ?> step, boolean lacksReply) {
+        try {
+            var undo = requireNonNull(
+                    requireNonNull(step.step().compensation()).undo().apply(state));
+            if (lacksReply) locals.requireWritable((Record) undo);
+            return undo;
+        } catch (UnavailableException | StoreException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            if (!lacksReply) throw e;
+            return null;
+        }
     }
 
     void open(Node.WaitStep<S> step) {
@@ -153,6 +178,14 @@ final class Draft<S extends Record> {
         status = SagaStatus.COMPENSATING;
         reason = why;
         deadline = null;
+    }
+
+    boolean hasTurned() {
+        return reason != null;
+    }
+
+    Stream<Active> actives() {
+        return steps.values().stream().filter(Active.class::isInstance).map(Active.class::cast);
     }
 
     void cancelled() {

@@ -8,8 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** An effect of a transition, carried out in its transaction. */
 sealed interface Effect {
 
-    /** Sends a command to a participant. */
-    record Send(SagaEvent.Sent sent, int round, Command<?> command) implements Effect {}
+    /**
+     * Sends a command to a participant.
+     *
+     * @param lacksReply whether it withdraws a step whose reply the saga lacks
+     */
+    record Send(SagaEvent.Sent sent, int round, boolean lacksReply, Command<?> command) implements Effect {}
 
     /** Publishes an event. */
     record Publish(Record event) implements Effect {}

@@ -31,7 +31,11 @@ public final class SagaDefinition<S extends Record> extends StepList<S, Saga<S>>
             @Nullable Start<?, S> start,
             @Nullable Duration deadline,
             @Nullable Ending<S> completed,
-            @Nullable Ending<S> compensated) {}
+            @Nullable Ending<S> compensated,
+            Keys keys) {}
+
+    /** @param tenancy null if the application has not said */
+    record Keys(@Nullable Tenancy tenancy, boolean skipsRepeatedStarts) {}
 
     /** The event that begins an instance. */
     record Start<E, S>(Class<E> event, Function<? super E, ?> key, Function<? super E, S> state) {}
@@ -57,7 +61,11 @@ public final class SagaDefinition<S extends Record> extends StepList<S, Saga<S>>
         if (version < 1)
             throw new ConfigurationException("Saga " + name + " has version " + version + ". Versions begin with 1.");
         return new SagaDefinition<>(
-                checkedName("saga", name), version, state, new Frame<>(null, null, null, null), List.of());
+                checkedName("saga", name),
+                version,
+                state,
+                new Frame<>(null, null, null, null, new Keys(null, false)),
+                List.of());
     }
 
     /** @throws IllegalArgumentException if an application has implemented the interface */
@@ -70,7 +78,30 @@ public final class SagaDefinition<S extends Record> extends StepList<S, Saga<S>>
     @Override
     public <E> Saga<S> startedBy(Class<E> event, Function<? super E, ?> key, Function<? super E, S> state) {
         var start = new Start<E, S>(event, requireNonNull(key, "key"), requireNonNull(state, "state"));
-        return framed(new Frame<>(start, frame.deadline(), frame.completed(), frame.compensated()));
+        return framed(new Frame<>(start, frame.deadline(), frame.completed(), frame.compensated(), keys()));
+    }
+
+    @Override
+    public Saga<S> skipRepeatedStarts() {
+        return keyed(new Keys(keys().tenancy(), true));
+    }
+
+    @Override
+    public Saga<S> within(String extension) {
+        return keyed(new Keys(new Tenancy(requireNonNull(extension, "extension")), keys().skipsRepeatedStarts()));
+    }
+
+    @Override
+    public Saga<S> acrossTenants() {
+        return keyed(new Keys(new Tenancy(null), keys().skipsRepeatedStarts()));
+    }
+
+    private Saga<S> keyed(Keys keys) {
+        return framed(new Frame<>(frame.start(), frame.deadline(), frame.completed(), frame.compensated(), keys));
+    }
+
+    Keys keys() {
+        return frame.keys();
     }
 
     @Override
@@ -78,21 +109,21 @@ public final class SagaDefinition<S extends Record> extends StepList<S, Saga<S>>
         if (deadline.isNegative() || deadline.isZero() || deadline.compareTo(StepDefinition.LONGEST) > 0)
             throw new ConfigurationException("The deadline of saga " + name + " must be positive and at most "
                     + StepDefinition.LONGEST.toDays() + " days, not " + deadline + ". Leave it out if there is none.");
-        return framed(new Frame<>(frame.start(), deadline, frame.completed(), frame.compensated()));
+        return framed(new Frame<>(frame.start(), deadline, frame.completed(), frame.compensated(), keys()));
     }
 
     @Override
     public <E extends Record> Saga<S> completedBy(Class<E> event, Function<? super S, ? extends E> telling) {
         requireNonNull(telling, "telling");
         var completed = new Ending<S>(requireNonNull(event, "event"), (state, reason) -> telling.apply(state));
-        return framed(new Frame<>(frame.start(), frame.deadline(), completed, frame.compensated()));
+        return framed(new Frame<>(frame.start(), frame.deadline(), completed, frame.compensated(), keys()));
     }
 
     @Override
     public <E extends Record> Saga<S> compensatedBy(
             Class<E> event, BiFunction<? super S, ? super String, ? extends E> telling) {
         var compensated = new Ending<S>(requireNonNull(event, "event"), requireNonNull(telling, "telling"));
-        return framed(new Frame<>(frame.start(), frame.deadline(), frame.completed(), compensated));
+        return framed(new Frame<>(frame.start(), frame.deadline(), frame.completed(), compensated, keys()));
     }
 
     @Override

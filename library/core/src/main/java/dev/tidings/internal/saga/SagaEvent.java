@@ -11,8 +11,12 @@ sealed interface SagaEvent {
     /** The saga begins. */
     record Begun() implements SagaEvent {}
 
-    /** A participant has answered a command. */
-    record Replied(Sent to, Record reply) implements SagaEvent {
+    /**
+     * A participant has answered a command.
+     *
+     * @param hasWritten whether the participant says that its handler has changed something
+     */
+    record Replied(Sent to, Record reply, boolean hasWritten) implements SagaEvent {
         public Replied {
             requireNonNull(to, "to");
             requireNonNull(reply, "reply");

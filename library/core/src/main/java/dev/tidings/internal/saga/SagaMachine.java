@@ -26,6 +26,9 @@ final class SagaMachine<S extends Record> {
     interface Locals<S> {
         S make(LocalChange<S> change, S state) throws Exception;
 
+        /** Throws an exception if a command cannot be written. */
+        default void requireWritable(Record command) {}
+
         /** Names the step whose change comes next. */
         default void enter(String step, boolean undoes) {}
     }

@@ -56,6 +56,7 @@ final class SagaProcess<S extends Record> {
     private final VersionWaits waits;
     private final OwnSubtypes ownSubtypes;
     private final Parts parts;
+    private final SagaOrigins origins;
     private final Map<String, Set<Class<?>>> replies = new HashMap<>();
     private final Map<String, Set<Class<?>>> undoings = new HashMap<>();
 
@@ -75,6 +76,7 @@ final class SagaProcess<S extends Record> {
         this.ownSubtypes =
                 OwnSubtypes.of(SagaQueues.starts(saga.name()), saga.start().event(), types);
         this.parts = parts;
+        this.origins = new SagaOrigins(saga, waits.tenancy(), parts);
         saga.commandSteps().forEach(step -> {
             replies.put(step.name(), recordsOf(MessageTypes.repliesTo(step.command())));
             var compensation = step.step().compensation();
@@ -116,32 +118,38 @@ final class SagaProcess<S extends Record> {
                 .contains(reply.getClass());
     }
 
-    /** Begins an instance. Returns false if there is one with this key already. */
+    /**
+     * Begins an instance. Returns false if the event repeats the start of an earlier one.
+     *
+     * @throws InvalidMessageException if it has the key of an earlier one, and is no repetition
+     */
     <E> boolean begin(UUID id, SagaDefinition.Start<E, S> start, Message<? extends E> message, Transaction tx)
             throws Exception {
         var event = message.data();
         var key = SagaKeys.require(start.key().apply(event), saga);
         var reservation = new Reservation(id, key, start.state().apply(event), message, tx);
+        if (begin(reservation, tx)) return true;
+        origins.requireRepeated(id, key, reservation.origin, message, tx);
+        return false;
+    }
+
+    private boolean begin(Reservation reservation, Transaction tx) throws Exception {
+        var id = reservation.id;
+        var message = reservation.start;
         SagaMachine.Decision<S> decision;
         try {
-            decision = machine.begin(id, reservation.state, parts.clock().now(), new LocalSteps<>(id, tx, reservation));
+            decision = machine.begin(
+                    id, reservation.state, parts.clock().now(), new LocalSteps<>(id, tx, parts.format(), reservation));
         } catch (BegunBeforeException e) {
             return false;
         }
         var after = decision.after();
-        var kept = kept(after, key, message.correlationId(), 0, tx);
+        var kept = kept(after, reservation.key, message.correlationId(), 0, tx);
         var entry = new Entry(message.type(), message.id(), null, after.changesSince(Map.of()));
         boolean isKept =
-                reservation.made ? parts.store().change(tx.connection(), kept, entry) : store(kept, entry, message, tx);
+                reservation.made ? parts.store().change(tx.connection(), kept, entry) : reservation.store(kept, entry);
         if (!isKept) return false;
         carryOut(after, decision.effects(), tx);
-        return true;
-    }
-
-    /** Stores a new instance, unless its key exists. Refuses a start event whose instance may have been deleted. */
-    private boolean store(KeptSaga kept, @Nullable Entry entry, Message<?> start, Transaction tx) throws SQLException {
-        if (!parts.store().begin(tx.connection(), kept, entry, parts.contexts().of(start))) return false;
-        parts.horizon().requireRemembered("the start event", start, tx::connection);
         return true;
     }
 
@@ -163,6 +171,7 @@ final class SagaProcess<S extends Record> {
         private final S state;
         private final Message<?> start;
         private final Transaction tx;
+        private final SagaStore.Origin origin;
         private boolean made;
 
         Reservation(UUID id, String key, S state, Message<?> start, Transaction tx) {
@@ -171,13 +180,21 @@ final class SagaProcess<S extends Record> {
             this.state = state;
             this.start = start;
             this.tx = tx;
+            this.origin = origins.of(start, state, tx);
+        }
+
+        /** Stores a new instance, unless its key exists. Refuses a start event whose instance may have been deleted. */
+        boolean store(KeptSaga kept, @Nullable Entry entry) throws SQLException {
+            if (!parts.store().begin(tx.connection(), kept, entry, origin)) return false;
+            parts.horizon().requireRemembered("the start event", start, tx::connection);
+            return true;
         }
 
         @Override
         public S make(LocalChange<S> change, S before) throws Exception {
             if (!made) {
                 var empty = new SagaInstance<>(id, SagaStatus.RUNNING, null, null, false, null, state, Map.of());
-                made = store(kept(empty, key, start.correlationId(), 0, tx), null, start, tx);
+                made = store(kept(empty, key, start.correlationId(), 0, tx), null);
                 if (!made) throw new BegunBeforeException();
             }
             return change.make(before, tx);
@@ -296,20 +313,22 @@ final class SagaProcess<S extends Record> {
     }
 
     private SagaMachine.Locals<S> locals(UUID id, Transaction tx) {
-        return new LocalSteps<S>(id, tx, (change, state) -> change.make(state, tx));
+        return new LocalSteps<S>(id, tx, parts.format(), (change, state) -> change.make(state, tx));
     }
 
-    private static PublishOptions forCommand() {
-        return PublishOptions.none().extension(ReturnAddress.REPEATS, "true");
+    private static PublishOptions forCommand(boolean lacksReply) {
+        var options = PublishOptions.none().extension(ReturnAddress.REPEATS, "true");
+        return lacksReply ? options.extension(ReturnAddress.LACKS_REPLY, "true") : options;
     }
 
     private void carryOut(SagaInstance<S> after, List<Effect> effects, Transaction tx) throws SQLException {
         for (var effect : effects) {
             switch (effect) {
-                case Effect.Send(var sent, var round, var command) ->
+                case Effect.Send(var sent, var round, var lacksReply, var command) ->
                     tx.publish(
                             (Record) command,
-                            address(after, sent, round).onto(forCommand().id(messageId(after.id(), sent))));
+                            address(after, sent, round)
+                                    .onto(forCommand(lacksReply).id(messageId(after.id(), sent))));
                 case Effect.OfWait ofWait -> waits.carryOut(after.id(), ofWait, tx);
                 case Effect.Publish(var event) ->
                     tx.publish(event, PublishOptions.none().id(after.id() + ".end"));

@@ -142,7 +142,7 @@ final class SagaReplies implements MessageHandler<Object>, KeptContext {
         var reply = (Record) requireNonNull(message.data());
         if (!process.isAnswer(sent(address), reply))
             throw invalid(message.type() + " does not answer step " + address.step() + " of " + process.saga());
-        return new SagaEvent.Replied(sent(address), reply);
+        return new SagaEvent.Replied(sent(address), reply, message.extensions().containsKey(ReturnAddress.WROTE));
     }
 
     private Cause timeout(ReturnAddress address, Message<SagaTimeout> message) {

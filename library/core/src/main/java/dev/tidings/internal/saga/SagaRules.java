@@ -3,9 +3,13 @@ package dev.tidings.internal.saga;
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.saga.Node.CommandStep;
 import dev.tidings.internal.saga.Node.Leaf;
+import dev.tidings.spi.MessageType;
+import dev.tidings.spi.MessageTypes;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks a definition before it runs. */
 final class SagaRules {
@@ -66,6 +70,26 @@ final class SagaRules {
             }
             case COMPENSATED, READ_ONLY -> requireAnswer(command);
         }
+        if (step.onReply() == null) requireOneMeaning(command.command(), "step " + leaf.name());
+        var undo = step.compensation();
+        if (undo != null && undo.onReply() == null)
+            requireOneMeaning(undo.command(), "the options of the compensation of step " + leaf.name());
+    }
+
+    /** Without a word from the application, a refusal would count as a success. */
+    private void requireOneMeaning(Class<?> command, String where) {
+        var replies = MessageTypes.of(MessageTypes.repliesTo(command)).all().stream()
+                .map(MessageType::dataClass)
+                .toList();
+        if (replies.size() > 1 || replies.stream().anyMatch(SagaRules::hasVerdict))
+            throw broken("does not say which reply to " + command.getSimpleName() + " is a success. Add .onReply(…) to "
+                    + where + ". If each reply is one, write .onReply((state, reply) -> Outcome.proceed(state)).");
+    }
+
+    private static boolean hasVerdict(Class<?> reply) {
+        return Stream.of(reply.getRecordComponents())
+                .map(RecordComponent::getType)
+                .anyMatch(type -> type == boolean.class || type == Boolean.class || type.isEnum() || type.isSealed());
     }
 
     private void requireTime(Node.WaitStep<?> step) {

@@ -147,7 +147,6 @@ final class SagaVersions {
         var id = StableIds.Origin.ofMessage("saga " + name, message)
                 .idOf(List.of(String.valueOf(start.key().apply(message.data()))));
         if (!newest.ownSubtypes().marking(() -> newest.begin(id, start, message, tx))) {
-            newest.waits().requireSameScope(String.valueOf(start.key().apply(message.data())), message, tx);
             logging.execute(() -> log.info("duplicate skipped, {}; its {} began before", message, newest.saga()));
             return;
         }

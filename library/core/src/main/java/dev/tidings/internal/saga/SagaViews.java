@@ -42,6 +42,14 @@ public final class SagaViews {
                 changed);
     }
 
+    /** Returns the saga of a key, or null. */
+    public static @Nullable SagaView onlyOne(List<SagaView> ofTenants) {
+        if (ofTenants.size() > 1)
+            throw new IllegalStateException("Several tenants have a saga "
+                    + ofTenants.getFirst().name() + " with this key. Call find(name, key, tenant).");
+        return ofTenants.isEmpty() ? null : ofTenants.getFirst();
+    }
+
     private record SagaRow(
             UUID id,
             String name,

@@ -17,14 +17,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of a step as the engine reads them. Immutable.
  *
+ * @param onReply null if the application has not said
  * @param otherwise null if the saga is compensated when the step fails
  */
 record StepDefinition<S, R>(
         Patience patience,
-        BiFunction<? super S, ? super R, Outcome<S>> onReply,
+        @Nullable BiFunction<? super S, ? super R, Outcome<S>> onReply,
         Undoing undoing,
         @Nullable CompensationDefinition<S, ?> compensation,
-        @Nullable UnaryOperator<S> otherwise)
+        @Nullable UnaryOperator<S> otherwise,
+        boolean hasHarmlessRefusals)
         implements Step<S, R> {
 
     /** A century, because stored times are nanoseconds in 64 bits. */
@@ -52,26 +54,45 @@ record StepDefinition<S, R>(
 
     static <S, R> StepDefinition<S, R> withDefaults() {
         return new StepDefinition<>(
-                new Patience(DEFAULT_TIMEOUT, Backoff.none()),
-                (state, reply) -> Outcome.proceed(state),
-                Undoing.UNDECLARED,
-                null,
-                null);
+                new Patience(DEFAULT_TIMEOUT, Backoff.none()), null, Undoing.UNDECLARED, null, null, false);
+    }
+
+    @SuppressWarnings("unchecked") // the engine has read it as the command's reply
+    Outcome<S> outcomeOf(S state, Record reply) {
+        return onReply == null ? Outcome.proceed(state) : onReply.apply(state, (R) reply);
+    }
+
+    /** Returns whether the saga undoes what a participant has written before it refused. */
+    boolean undoesRefusals() {
+        return compensation != null && !hasHarmlessRefusals;
     }
 
     @Override
     public Step<S, R> timeout(Duration timeout) {
-        return new StepDefinition<>(new Patience(timeout, patience.retry()), onReply, undoing, compensation, otherwise);
+        return new StepDefinition<>(
+                new Patience(timeout, patience.retry()),
+                onReply,
+                undoing,
+                compensation,
+                otherwise,
+                hasHarmlessRefusals);
     }
 
     @Override
     public Step<S, R> retry(Backoff retry) {
-        return new StepDefinition<>(new Patience(patience.timeout(), retry), onReply, undoing, compensation, otherwise);
+        return new StepDefinition<>(
+                new Patience(patience.timeout(), retry),
+                onReply,
+                undoing,
+                compensation,
+                otherwise,
+                hasHarmlessRefusals);
     }
 
     @Override
     public Step<S, R> onReply(BiFunction<? super S, ? super R, Outcome<S>> onReply) {
-        return new StepDefinition<>(patience, requireNonNull(onReply, "onReply"), undoing, compensation, otherwise);
+        return new StepDefinition<>(
+                patience, requireNonNull(onReply, "onReply"), undoing, compensation, otherwise, hasHarmlessRefusals);
     }
 
     @Override
@@ -84,21 +105,27 @@ record StepDefinition<S, R>(
     public <U, C extends Record & Command<U>> Step<S, R> compensation(
             Class<C> command, Function<? super S, ? extends C> undo, UnaryOperator<Compensation<S, U>> options) {
         var defined = (CompensationDefinition<S, U>) options.apply(CompensationDefinition.of(command, undo));
-        return new StepDefinition<>(patience, onReply, Undoing.COMPENSATED, defined, otherwise);
+        return new StepDefinition<>(patience, onReply, Undoing.COMPENSATED, defined, otherwise, hasHarmlessRefusals);
+    }
+
+    @Override
+    public Step<S, R> harmlessRefusals() {
+        return new StepDefinition<>(patience, onReply, undoing, compensation, otherwise, true);
     }
 
     @Override
     public Step<S, R> readOnly() {
-        return new StepDefinition<>(patience, onReply, Undoing.READ_ONLY, null, otherwise);
+        return new StepDefinition<>(patience, onReply, Undoing.READ_ONLY, null, otherwise, hasHarmlessRefusals);
     }
 
     @Override
     public Step<S, R> irreversible() {
-        return new StepDefinition<>(patience, onReply, Undoing.IRREVERSIBLE, null, otherwise);
+        return new StepDefinition<>(patience, onReply, Undoing.IRREVERSIBLE, null, otherwise, hasHarmlessRefusals);
     }
 
     @Override
     public Step<S, R> otherwise(UnaryOperator<S> otherwise) {
-        return new StepDefinition<>(patience, onReply, undoing, compensation, requireNonNull(otherwise, "otherwise"));
+        return new StepDefinition<>(
+                patience, onReply, undoing, compensation, requireNonNull(otherwise, "otherwise"), hasHarmlessRefusals);
     }
 }

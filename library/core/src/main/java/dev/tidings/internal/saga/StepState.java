@@ -26,30 +26,40 @@ sealed interface StepState {
      * @param uncertain whether a command without an answer may have taken effect
      * @param done whether the participant has confirmed the step; a later answer that there is nothing to undo is then
      *     an error
+     * @param refused whether the saga has applied a refusal of the step
      */
-    record History(int commands, int unanswered, int round, boolean uncertain, boolean done) {
+    record History(int commands, int unanswered, int round, boolean uncertain, boolean done, boolean refused) {
 
-        static final History NONE = new History(0, 0, 0, false, false);
+        static final History NONE = new History(0, 0, 0, false, false, false);
 
         History sent() {
-            return new History(commands + 1, unanswered, round, uncertain, done);
+            return new History(commands + 1, unanswered, round, uncertain, done, refused);
         }
 
         History answered() {
-            return new History(commands, 0, round, uncertain, done);
+            return new History(commands, 0, round, uncertain, done, refused);
         }
 
         /** A person has found that none of the commands took effect. */
         History withoutEffect() {
-            return new History(commands, 0, round, false, done);
+            return new History(commands, 0, round, false, done, refused);
         }
 
         History confirmed() {
-            return new History(commands, 0, round, uncertain, true);
+            return new History(commands, 0, round, uncertain, true, refused);
+        }
+
+        History withRefusal() {
+            return new History(commands, 0, round, uncertain, done, true);
+        }
+
+        /** Returns whether the state lacks the step's reply, which a compensation may need. */
+        boolean lacksReply() {
+            return !done && !refused;
         }
 
         History refusedToUndo() {
-            return new History(commands, 0, round + 1, uncertain, done);
+            return new History(commands, 0, round + 1, uncertain, done, refused);
         }
     }
 
@@ -77,6 +87,14 @@ sealed interface StepState {
             return until != null && !until.isAfter(now);
         }
 
+        boolean isStuck() {
+            return waiting instanceof Waiting.Person;
+        }
+
+        Active with(History other) {
+            return new Active(name, undoes, other, sentAt, waiting);
+        }
+
         Active waitingFor(Waiting other) {
             return new Active(name, undoes, history, sentAt, other);
         }
@@ -88,7 +106,8 @@ sealed interface StepState {
                     history.unanswered() + 1,
                     history.round(),
                     history.uncertain() || !undoes,
-                    history.done());
+                    history.done(),
+                    history.refused());
             return new Active(name, undoes, after, sentAt, waiting);
         }
 
@@ -128,7 +147,7 @@ sealed interface StepState {
 
         @Override
         public History history() {
-            return new History(0, reminders, 0, false, false);
+            return new History(0, reminders, 0, false, false, false);
         }
 
         boolean isDue(Instant now) {
@@ -176,6 +195,7 @@ sealed interface StepState {
                 history.round(),
                 history.uncertain(),
                 history.done(),
+                history.refused(),
                 sentAt,
                 waitingFor,
                 wakeAt,
@@ -184,7 +204,8 @@ sealed interface StepState {
 
     /** @throws IllegalArgumentException if a later version wrote a phase or a wait that this one does not know */
     static StepState of(KeptProgress.Step kept) {
-        var history = new History(kept.commands(), kept.unanswered(), kept.round(), kept.uncertain(), kept.done());
+        var history = new History(
+                kept.commands(), kept.unanswered(), kept.round(), kept.uncertain(), kept.done(), kept.refused());
         var phase = StepPhase.valueOf(kept.phase());
         if (phase != StepPhase.RUNNING && phase != StepPhase.COMPENSATING)
             return new Settled(kept.name(), phase, history);

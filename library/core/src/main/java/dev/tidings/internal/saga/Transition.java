@@ -11,6 +11,7 @@ import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.StepPhase;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,7 @@ final class Transition<S extends Record> {
                 forward.walk();
                 yield true;
             }
-            case SagaEvent.Replied(var to, var reply) -> replied(to, reply);
+            case SagaEvent.Replied replied -> replied(replied);
             case SagaEvent.TimedOut(var sent, var ranOutAt) -> timedOut(sent, ranOutAt);
             case SagaEvent.Arrived arrived -> waits.arrived(arrived);
             case SagaEvent.WaitRanOut(var step) -> waits.ranOut(step);
@@ -73,16 +74,19 @@ final class Transition<S extends Record> {
         };
     }
 
-    private boolean replied(Sent to, Record reply) throws Exception {
+    private boolean replied(SagaEvent.Replied event) throws Exception {
+        var to = event.to();
         var step = saga.commandStep(to.step());
         var active = awaiting(to);
-        if (active == null) return false;
-        return to.undoes() ? undone(step, active, reply) : answered(step, active, reply);
+        if (active != null) return to.undoes() ? undone(step, active, event.reply()) : answered(step, active, event);
+        var undoing = awaiting(new Sent(to.step(), to.attempt(), true));
+        if (undoing == null || !undoing.history().lacksReply()) return false;
+        answeredLate(step, undoing, event);
+        return true;
     }
 
-    private <R> boolean answered(CommandStep<S, R> step, Active active, Record reply) throws Exception {
-        @SuppressWarnings("unchecked") // the engine has read it as the command's reply
-        var outcome = step.step().onReply().apply(draft.state(), (R) reply);
+    private boolean answered(CommandStep<S, ?> step, Active active, SagaEvent.Replied event) throws Exception {
+        var outcome = step.step().outcomeOf(draft.state(), event.reply());
         if (outcome instanceof Outcome.Fail && isStuckOnRefusal(active)) return false; // the same answer again
         draft.state(outcome.state());
         draft.status(SagaStatus.RUNNING); // a late reply frees a saga that is stuck
@@ -91,27 +95,52 @@ final class Transition<S extends Record> {
                 draft.put(active.settled(StepPhase.DONE));
                 forward.walk();
             }
-            case Outcome.Fail<S>(var after, var why) -> refused(step, active, why);
+            case Outcome.Fail<S>(var after, var why) -> refused(step, active, isHalfDone(step, event), why);
         }
         return true;
     }
 
+    /** The participant has undone nothing, and has sent the step's reply in place of one to the compensation. */
+    private void answeredLate(CommandStep<S, ?> step, Active undoing, SagaEvent.Replied event) throws Exception {
+        var outcome = step.step().outcomeOf(draft.state(), event.reply());
+        var history = undoing.history();
+        draft.state(outcome.state());
+        draft.status(SagaStatus.COMPENSATING);
+        if (outcome instanceof Outcome.Proceed) {
+            draft.send(step, true, history.confirmed());
+        } else if (isHalfDone(step, event)) {
+            draft.send(step, true, history.withRefusal());
+        } else {
+            draft.put(undoing.with(history.withRefusal()).settled(StepPhase.REFUSED));
+            backward.walk();
+        }
+    }
+
+    private static boolean isHalfDone(CommandStep<?, ?> step, SagaEvent.Replied refusal) {
+        return refusal.hasWritten() && step.step().undoesRefusals();
+    }
+
     /** An earlier command may have taken effect, even if this one was refused. */
-    private void refused(CommandStep<S, ?> step, Active active, String why) throws Exception {
+    private void refused(CommandStep<S, ?> step, Active active, boolean isHalfDone, String why) throws Exception {
         var history = active.history();
-        if (history.uncertain() && history.commands() > 1 && needsCertainty(step))
+        var otherwise = step.step().otherwise();
+        if (history.uncertain() && history.commands() > 1 && needsCertainty(step)) {
             draft.stuck(
                     active,
                     history.answered(),
                     step.name() + " may have taken effect, but its repetition was refused: " + why
                             + ". If it took effect, skip it. Resume only if it did not");
-        else failed(step, active, history.uncertain() ? StepPhase.UNKNOWN : StepPhase.REFUSED, why);
+        } else if (isHalfDone && otherwise != null) {
+            draft.send(step, true, history.withRefusal());
+            draft.state(otherwise.apply(draft.state()));
+        } else {
+            var phase = history.uncertain() || isHalfDone ? StepPhase.UNKNOWN : StepPhase.REFUSED;
+            failed(step, active.with(history.withRefusal()), phase, why);
+        }
     }
 
-    private boolean isStuckOnRefusal(Active active) {
-        return draft.status() == SagaStatus.STUCK
-                && !active.undoes()
-                && active.history().unanswered() == 0;
+    private static boolean isStuckOnRefusal(Active active) {
+        return active.isStuck() && !active.undoes() && active.history().unanswered() == 0;
     }
 
     /** Returns whether a failure would undo the other steps, while the effect of this one stays. */
@@ -132,18 +161,12 @@ final class Transition<S extends Record> {
     }
 
     private boolean undone(CommandStep<S, ?> step, Active active, Record reply) throws Exception {
-        return undoneBy(requireNonNull(step.step().compensation()), active, reply);
-    }
-
-    private <U> boolean undoneBy(CompensationDefinition<S, U> compensation, Active active, Record reply)
-            throws Exception {
         var history = active.history();
         if (reply instanceof NothingToUndo) {
             if (!history.done()) return compensated(active, draft.state());
             return draft.stuck(active, history, active.name() + " was done, but its participant has no record of it");
         }
-        @SuppressWarnings("unchecked") // the engine has read it as the command's reply
-        var outcome = compensation.onReply().apply(draft.state(), (U) reply);
+        var outcome = requireNonNull(step.step().compensation()).outcomeOf(draft.state(), reply);
         return switch (outcome) {
             case Outcome.Proceed<S>(var after) -> compensated(active, after);
             case Outcome.Fail<S>(var after, var why) -> {
@@ -156,9 +179,16 @@ final class Transition<S extends Record> {
     private boolean compensated(Active active, S after) throws Exception {
         draft.state(after);
         draft.put(active.settled(StepPhase.COMPENSATED));
-        draft.status(SagaStatus.COMPENSATING); // a late reply frees a saga that is stuck
-        backward.walk();
+        draft.status(statusOf(active)); // a late reply frees a saga that is stuck
+        if (draft.status() == SagaStatus.RUNNING) forward.walk();
+        else backward.walk();
         return true;
+    }
+
+    /** A running saga undoes a step that is half done, before it goes on without that step. */
+    private SagaStatus statusOf(Active active) {
+        boolean goesOn = !active.undoes() || (active.history().refused() && !draft.hasTurned());
+        return goesOn ? SagaStatus.RUNNING : SagaStatus.COMPENSATING;
     }
 
     private boolean timedOut(Sent sent, Instant ranOutAt) throws Exception {
@@ -252,7 +282,7 @@ final class Transition<S extends Record> {
         var history = isStuckOnRefusal(active)
                 ? active.history().withoutEffect()
                 : active.history().answered();
-        draft.status(active.undoes() ? SagaStatus.COMPENSATING : SagaStatus.RUNNING);
+        draft.status(statusOf(active));
         draft.send(step, active.undoes(), history);
         return true;
     }
@@ -280,9 +310,9 @@ final class Transition<S extends Record> {
     }
 
     private CommandStep<S, ?> stuckStep() {
-        return saga.commandSteps()
-                .filter(step -> draft.active(step) != null)
-                .findFirst()
+        return draft.actives()
+                .max(Comparator.comparing(Active::isStuck))
+                .map(active -> saga.commandStep(active.name()))
                 .orElseThrow(() -> new IllegalStateException("stuck, and no step has a command under way"));
     }
 

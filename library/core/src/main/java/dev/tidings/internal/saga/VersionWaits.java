@@ -16,7 +16,6 @@ import dev.tidings.internal.subscription.Subtypes;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.IncomingMessage;
-import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
@@ -42,6 +41,7 @@ final class VersionWaits {
     private final SagaDefinition<?> saga;
     private final Parts parts;
     private final WaitTimes times;
+    private final Tenancy tenancy;
     private final MessageTypes events;
     private final Map<String, Declared> declared = new LinkedHashMap<>();
     private volatile boolean isBehind;
@@ -67,6 +67,7 @@ final class VersionWaits {
         this.times = new WaitTimes(saga);
         this.events = Subtypes.including(parts.types(), saga.awaited());
         for (var step : saga.waitSteps()) declared.put(step.name(), declare(step));
+        this.tenancy = Tenancy.of(saga, parts.contexts().propagation());
     }
 
     private Declared declare(WaitStep<?> step) {
@@ -104,19 +105,8 @@ final class VersionWaits {
         return declared.values();
     }
 
-    /** Refuses a start event whose key another tenant has taken, because it is no duplicate. */
-    void requireSameScope(String key, Message<?> start, Transaction tx) throws SQLException {
-        for (var step : saga.waitSteps()) {
-            var extension = step.options().extension();
-            if (extension == null) continue;
-            var begun = parts.sagas().find(saga.name(), key);
-            var theirs = begun == null ? null : contextOf(begun.id(), step, tx).get(extension);
-            if (theirs != null && !theirs.equals(start.extensions().get(extension)))
-                throw new InvalidMessageException(
-                        InvalidMessageException.Reason.INVALID_DATA,
-                        "saga " + saga.name() + " has begun with this key for another " + extension + ". Make the "
-                                + extension + " a part of the key in startedBy(…)");
-        }
+    Tenancy tenancy() {
+        return tenancy;
     }
 
     void carryOut(UUID id, Effect.OfWait effect, Transaction tx) throws SQLException {
@@ -181,12 +171,7 @@ final class VersionWaits {
 
     /** Returns the event's key for each choice of a step; empty for none. */
     private List<String> keysOf(WaitStep<?> step, Message<?> event, IncomingMessage incoming) {
-        var context = step.options().extension() == null
-                ? Map.<String, String>of()
-                : parts.contexts()
-                        .propagation()
-                        .received(event, incoming.properties())
-                        .extensions();
+        var context = step.options().extension() == null ? Map.<String, String>of() : contextOf(event, incoming);
         return step.options().choices().stream()
                 .map(choice ->
                         Objects.requireNonNullElse(SagaKeys.ofWait(step, choice.keyOf(event.data()), context), ""))
@@ -201,10 +186,25 @@ final class VersionWaits {
             if (kept == null) return null;
             var event = decode(kept, tx);
             int choice = keysOf(step, event, kept.message()).indexOf(kept.key());
-            if (choice >= 0)
+            if (choice >= 0 && !isOfOtherTenant(id, event, kept.message(), tx))
                 return new Found(new SagaEvent.Arrived(step.name(), choice, event.data(), kept.position()), event);
             after = kept.position();
         }
+    }
+
+    private boolean isOfOtherTenant(UUID id, Message<?> event, IncomingMessage incoming, Transaction tx)
+            throws SQLException {
+        var sender = tenancy.tenantIn(contextOf(event, incoming));
+        if (sender.isEmpty()) return false;
+        var own = tenancy.tenantIn(parts.contexts().read(id, tx.connection()));
+        return !own.isEmpty() && !own.equals(sender);
+    }
+
+    private Map<String, String> contextOf(Message<?> event, IncomingMessage incoming) {
+        return parts.contexts()
+                .propagation()
+                .received(event, incoming.properties())
+                .extensions();
     }
 
     private @Nullable Kept next(UUID id, String step, long after, Transaction tx) throws SQLException, BehindException {

@@ -13,13 +13,22 @@ public interface Answers {
      */
     Entry open(Connection transaction, String saga, String step) throws SQLException;
 
+    /** Opens an entry as {@link #open} does, and reads {@link #changedRows} in the same round trip. */
+    Counted openAndCount(Connection transaction, String saga, String step) throws SQLException;
+
+    /** Returns a number that changes whenever this transaction inserts, updates or deletes a row of any table. */
+    long changedRows(Connection transaction) throws SQLException;
+
+    /** An entry, and the {@link #changedRows} when it was opened. */
+    record Counted(Entry entry, long changedRows) {}
+
     /** Stores an entry that this transaction has opened. */
     void keep(Connection transaction, String saga, String step, Entry entry) throws SQLException;
 
     /**
      * The answers for one step.
      *
-     * @param begun whether the command may have had an effect outside the database
+     * @param begun whether the command may have had an effect, whatever its answer says
      * @param done the answer to the command; null if it is not handled yet
      * @param undone the answer to the compensation; null if it is not handled yet
      * @param round the saga's round of compensation to which {@code undone} belongs
@@ -30,7 +39,7 @@ public interface Answers {
         /** The entry of a step without commands so far. */
         public static final Entry EMPTY = new Entry(false, null, null, 0);
 
-        /** Notes that the command is about to have an effect outside the database. */
+        /** Notes that the command has had an effect, or is about to have one outside the database. */
         public Entry begin() {
             return new Entry(true, done, undone, round);
         }

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,12 +78,25 @@ public interface EventLog {
     List<EventRecord> readTagged(Connection transaction, TagQuery query, long after, int limit) throws SQLException;
 
     /**
-     * Adds the tags of elements to events that have a whole list as one tag, as previews 2 and 3 have stored them.
+     * Notes the marks with which this version tags events.
      *
-     * @param types names on the wire
-     * @param tags returns all tags of an event, or none if it is unreadable
+     * @param marks by the name of the type
      */
-    void tagElements(Collection<String> types, Function<EventRecord, List<String>> tags);
+    void beginTagging(Map<String, String> marks);
+
+    /** Returns those of these marks whose tags some events may lack. */
+    List<Tagging> openTaggings(Map<String, String> marks);
+
+    /**
+     * Adds the tags that events lack, and stores the progress.
+     *
+     * @param tags by the position of the event
+     * @param isLast whether no further events are stored. A day after its beginning, that ends the tagging
+     */
+    void addTags(Tagging reached, Map<Long, List<String>> tags, boolean isLast);
+
+    /** The position up to which the events of a type have the tags of some marks. */
+    record Tagging(String type, String marks, long position) {}
 
     /** Returns the snapshot of a stream, or null if there is none of this shape. */
     @Nullable
@@ -151,8 +164,9 @@ public interface EventLog {
      * @param version the version of that event
      * @param shape a fingerprint of the state's type. With another one, the text cannot be read
      * @param text the state as the format writes it
+     * @param probe tells whether the state still follows from the events; empty if an earlier release has stored it
      */
-    record StreamState(long version, String shape, String text) {}
+    record StreamState(long version, String shape, String text, String probe) {}
 
     /**
      * The content of an event.

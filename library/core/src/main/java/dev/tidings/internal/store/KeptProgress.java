@@ -45,6 +45,7 @@ public record KeptProgress(
      * @param round how often a person restarted the compensation
      * @param uncertain whether a command without an answer may have taken effect
      * @param done whether the participant has confirmed the step
+     * @param refused whether the saga has applied a refusal of the step
      * @param sentAt when the last command was sent, or the wait began; null if neither is under way
      * @param waitingFor what the step waits for; null if it waits for nothing
      * @param wakeAt when the step continues without a message; null for never
@@ -58,6 +59,7 @@ public record KeptProgress(
             int round,
             boolean uncertain,
             boolean done,
+            boolean refused,
             @Nullable Instant sentAt,
             @Nullable String waitingFor,
             @Nullable Instant wakeAt,

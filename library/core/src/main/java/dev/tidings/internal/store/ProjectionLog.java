@@ -27,6 +27,18 @@ public interface ProjectionLog {
      */
     void register(Registration registration);
 
+    /** Returns the projections that are registered, also retired ones. */
+    List<Known> known();
+
+    /** Returns whether a table of the application has rows; false if it cannot be read. */
+    boolean hasRows(String table);
+
+    /**
+     * Gives all versions of a projection another name, unless that one is registered. Waits for running batches, and ends
+     * their leases. The former name cannot be registered again.
+     */
+    void rename(String family, String to);
+
     /**
      * Gives a shard to this owner for the lease time, or extends the owner's lease. The epoch rises with each change of
      * the owner, and never falls. The owners that handle all types of the newest definition share the shards. Without
@@ -113,6 +125,37 @@ public interface ProjectionLog {
             Map<String, String> tables) {}
 
     /**
+     * A version of a projection that is registered.
+     *
+     * @param formerNames without a version
+     * @param tables by their views; empty for one that does not exist
+     * @param definitions the oldest first
+     * @param position the highest one of its shards
+     */
+    record Known(
+            String name,
+            String family,
+            Set<String> formerNames,
+            int shards,
+            Map<String, String> tables,
+            List<Defined> definitions,
+            long position,
+            boolean isRetired,
+            boolean isRunning) {
+
+        public int version() {
+            return name.equals(family) ? 1 : Integer.parseInt(name.substring(name.lastIndexOf('v') + 1));
+        }
+
+        public Set<String> types() {
+            return definitions.isEmpty() ? Set.of() : definitions.getLast().types();
+        }
+    }
+
+    /** The types that a projection has handled since a position. */
+    record Defined(Set<String> types, long position) {}
+
+    /**
      * One part of the streams of a projection.
      *
      * @param number 0 for the first part
@@ -120,7 +163,7 @@ public interface ProjectionLog {
     record Shard(String projection, int number, int count) {
 
         /** All streams, for a reader without a projection. */
-        static final Shard WHOLE = new Shard("", 0, 1);
+        public static final Shard WHOLE = new Shard("", 0, 1);
     }
 
     /**

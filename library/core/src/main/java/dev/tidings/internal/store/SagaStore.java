@@ -23,11 +23,16 @@ public interface SagaStore {
      * Stores a new instance in this transaction.
      *
      * @param entry null if the log needs none yet
-     * @param context the propagated extensions of its start event, as text; null if there are none
-     * @return false if the name and key already exist
+     * @return false if the id exists already, or {@link #begun} finds an instance
      */
-    boolean begin(Connection transaction, KeptSaga saga, @Nullable Entry entry, @Nullable String context)
-            throws SQLException;
+    boolean begin(Connection transaction, KeptSaga saga, @Nullable Entry entry, Origin origin) throws SQLException;
+
+    /**
+     * Returns an instance that has taken a key, or null. An instance without a tenant takes it from all tenants, and
+     * each tenant takes it from such an instance.
+     */
+    @Nullable
+    Begun begun(Connection transaction, String name, String key, String tenant) throws SQLException;
 
     /** Returns the context with which an instance has begun; null without one, or without the instance. Takes no lock. */
     @Nullable
@@ -106,6 +111,21 @@ public interface SagaStore {
 
     /** Returns some instances of a version that have not ended: the oldest and the newest, up to the limit for each. */
     List<KeptSaga> samples(Definition definition, int limit) throws SQLException;
+
+    /**
+     * What an instance keeps of its start event.
+     *
+     * @param context its propagated extensions, as text; null if there are none
+     * @param tenant empty for none
+     * @param stateHash of the first state; 0 if it is unknown
+     */
+    record Origin(@Nullable String context, String tenant, long stateHash) {
+
+        public static final Origin UNKNOWN = new Origin(null, "", 0);
+    }
+
+    /** @param eventId that of the start event; null after the retention has deleted the log */
+    record Begun(UUID id, SagaStatus status, @Nullable String eventId, long stateHash) {}
 
     /**
      * A locked instance.

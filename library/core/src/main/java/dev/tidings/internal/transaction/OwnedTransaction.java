@@ -53,6 +53,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     private @Nullable Correlation correlation;
     private @Nullable Runnable beforeEach; // set while each message is stored at its call
     private @Nullable String refusal;
+    private long seenChanges;
     private boolean hasFlushedOldChanges; // they may be older than a savepoint that had no reason to flush
     private boolean isConnected;
     private boolean mustCommit;
@@ -129,6 +130,21 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     private static @Nullable OwnedTransaction ownerOf(Transaction tx) {
         var owner = behind(tx);
         return owner == null && tx.connection() instanceof TrackedConnection tracked ? tracked.owner() : owner;
+    }
+
+    /**
+     * Flushes, and returns a number that rises with each message, and with each statement that reports changed rows.
+     * Other statements can change rows unseen.
+     */
+    public static long seenChangesIn(Transaction tx) {
+        var owner = ownerOf(tx);
+        if (owner == null) return 0;
+        owner.framework.writeChanges();
+        return owner.seenChanges;
+    }
+
+    void changedSomething() {
+        seenChanges++;
     }
 
     StableIds ids() {
@@ -227,6 +243,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     }
 
     private void wrote(List<PendingMessage> messages) {
+        changedSomething();
         writes.add(watch.position(), messages);
         restorePoints.forEach(RestorePoint::published);
     }

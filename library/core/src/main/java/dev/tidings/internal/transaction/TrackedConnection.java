@@ -104,6 +104,11 @@ public abstract class TrackedConnection extends ForwardingConnection {
         return commands == null ? execution.run() : owner.watch().execute(target(), commands, execution);
     }
 
+    final void changedRows() {
+        var owner = likelyOwner();
+        if (owner != null) owner.changedSomething();
+    }
+
     private static boolean isSetting(String sql) {
         return TransactionCommands.begins(sql, "set ") || sql.contains("set_config") || sql.contains("SET_CONFIG");
     }

@@ -84,6 +84,9 @@ final class TrackedObject implements InvocationHandler {
             }
             default -> forward(method, arguments);
         };
+        if (result instanceof Number rows
+                && rows.longValue() > 0
+                && method.getName().startsWith("execute")) connection.changedRows();
         var type = method.getReturnType();
         if (type == Connection.class) return connection;
         if (result == null || (type != ResultSet.class && type != Statement.class)) return result;

@@ -197,6 +197,16 @@ class AnswerCommandTest {
         }
 
         @Override
+        public Counted openAndCount(Connection transaction, String saga, String step) {
+            return new Counted(open(transaction, saga, step), changedRows(transaction));
+        }
+
+        @Override
+        public long changedRows(Connection transaction) {
+            return 0;
+        }
+
+        @Override
         public void keep(Connection transaction, String saga, String step, Entry now) {
             entry = now;
         }

@@ -199,7 +199,8 @@ final class Interleavings {
     private Situation come(Situation at, Mail mail) {
         return switch (mail) {
             case Mail.ToParticipant command -> act(at, command);
-            case Mail.Answered(var sent, var reply) -> inTime(at, sent, new SagaEvent.Replied(sent, reply));
+            case Mail.Answered(var sent, var reply, var hasWritten) ->
+                inTime(at, sent, new SagaEvent.Replied(sent, reply, hasWritten));
             case Mail.Timeout(var sent) -> inTime(at, sent, new SagaEvent.TimedOut(sent, Instances.NOW));
             case Mail.Deadline deadline -> decide(at, new SagaEvent.DeadlinePassed());
         };
@@ -208,7 +209,7 @@ final class Interleavings {
     /** Checks that a late, repeated or misdirected message changes nothing. */
     private Situation inTime(Situation at, Sent sent, SagaEvent cause) {
         var step = at.saga().steps().get(sent.step());
-        boolean wanted = step instanceof Active active && active.command().equals(sent);
+        boolean wanted = step instanceof Active active && active.command().attempt() == sent.attempt();
         var after = decide(at, cause);
         if (!wanted && !after.saga().equals(Instances.still(at.saga())))
             throw new ViolationException(cause + " comes late, and changes something", way);
@@ -249,7 +250,7 @@ final class Interleavings {
     private Situation withoutWaiting(Situation at) {
         for (var step : at.saga().steps().values())
             if (step instanceof Active active && active.undoes())
-                return decide(at, new SagaEvent.Replied(active.command(), new Trip.Yes()));
+                return decide(at, new SagaEvent.Replied(active.command(), new Trip.Yes(), false));
         return at;
     }
 
@@ -257,8 +258,8 @@ final class Interleavings {
         var after = at;
         for (var order : decision.effects())
             after = switch (order) {
-                case Effect.Send(var sent, var round, var command) ->
-                    after.with(new Mail.ToParticipant(sent, round, command));
+                case Effect.Send(var sent, var round, var lacksReply, var command) ->
+                    after.with(new Mail.ToParticipant(sent, round, lacksReply, command));
                 case Effect.OfWait wait -> throw new IllegalStateException("these sagas have no waiting step");
                 case Effect.Remind(var sent) -> after.with(new Mail.Timeout(sent));
                 case Effect.RemindOfDeadline() -> after.with(new Mail.Deadline(new Sent("whole", 0, false)));
@@ -288,7 +289,7 @@ final class Interleavings {
             throw new ViolationException(e.toString(), way);
         }
         var after = at.with(mail.sent().step(), visit.participant());
-        for (var reply : visit.replies()) after = after.with(new Mail.Answered(mail.sent(), reply));
+        for (var reply : visit.replies()) after = after.with(reply);
         if (visit.hasActed()) check(after, mail.sent());
         return after;
     }

@@ -24,7 +24,7 @@ final class ParticipantVisit extends NoTransaction implements Answers, MessageFo
     private final Mail.ToParticipant mail;
     private final boolean full;
     private final SagaBug bug;
-    private final List<Record> replies = new ArrayList<>();
+    private final List<Mail> replies = new ArrayList<>();
     private Entry entry;
     private int done;
     private int undone;
@@ -44,7 +44,7 @@ final class ParticipantVisit extends NoTransaction implements Answers, MessageFo
         return new Participant(entry, done, undone);
     }
 
-    List<Record> replies() {
+    List<Mail> replies() {
         return List.copyOf(replies);
     }
 
@@ -69,26 +69,40 @@ final class ParticipantVisit extends NoTransaction implements Answers, MessageFo
         var sent = mail.sent();
         var address = new ReturnAddress(
                 "saga.trip.1.replies", "saga", sent.step(), sent.attempt(), sent.undoes(), mail.round());
+        var options = address.onto(PublishOptions.none());
+        if (bug.lacksReply(mail.lacksReply())) options = options.extension(ReturnAddress.LACKS_REPLY, "true");
         var message = Message.builder(sent.step() + sent.attempt(), URI.create("urn:trip"), "trip.command", command)
                 .time(Instances.NOW)
                 .correlationId("c")
-                .extensions(address.onto(PublishOptions.none()).extensions())
+                .extensions(options.extensions())
                 .build();
         Answering.of(type, (received, tx) -> handle(), this, this).on(message, this);
     }
 
+    /** A full hotel has booked the first night before it refuses. That needs no reference to cancel. */
     private Trip.Answer handle() {
         boolean undoes = mail.sent().undoes();
-        if (!undoes && full) return new Trip.No();
+        if (!undoes && full && !mail.sent().step().equals("hotel")) return new Trip.No();
+        if (undoes && !full && mail.command().toString().endsWith("[trip=]")) return new Trip.Yes();
         acted = true;
         if (!undoes) done++;
         else undone++;
-        return new Trip.Yes();
+        return !undoes && full ? new Trip.No() : new Trip.Yes();
     }
 
     @Override
     public Entry open(Connection transaction, String ofSaga, String step) {
         return bug.entry(entry, mail.sent().undoes());
+    }
+
+    @Override
+    public Counted openAndCount(Connection transaction, String saga, String step) {
+        return new Counted(open(transaction, saga, step), changedRows(transaction));
+    }
+
+    @Override
+    public long changedRows(Connection transaction) {
+        return done;
     }
 
     @Override
@@ -98,7 +112,10 @@ final class ParticipantVisit extends NoTransaction implements Answers, MessageFo
 
     @Override
     public <T extends Record> Message<T> publish(T event, PublishOptions options) {
-        replies.add(event);
+        var to = new SagaEvent.Sent(
+                mail.sent().step(), mail.sent().attempt(), options.extensions().containsKey(ReturnAddress.UNDOES));
+        replies.add(
+                new Mail.Answered(to, event, bug.hasWritten(options.extensions().containsKey(ReturnAddress.WROTE))));
         return Message.builder("r", URI.create("urn:trip"), "trip.reply", event)
                 .time(Instances.NOW)
                 .correlationId("c")

@@ -11,8 +11,8 @@ enum SagaBug {
     REPLY_OF_ANOTHER_ATTEMPT {
         @Override
         SagaEvent cause(SagaInstance<?> saga, SagaEvent sound) {
-            return sound instanceof SagaEvent.Replied(var to, var reply)
-                    ? new SagaEvent.Replied(asItIsNow(saga, to), reply)
+            return sound instanceof SagaEvent.Replied(var to, var reply, var hasWritten)
+                    ? new SagaEvent.Replied(asItIsNow(saga, to), reply, hasWritten)
                     : sound;
         }
     },
@@ -55,7 +55,7 @@ enum SagaBug {
         @Override
         SagaEvent cause(SagaInstance<?> saga, SagaEvent sound) {
             return sound instanceof SagaEvent.TimedOut(var sent, var at) && !sent.undoes()
-                    ? new SagaEvent.Replied(sent, new Trip.No())
+                    ? new SagaEvent.Replied(sent, new Trip.No(), false)
                     : sound;
         }
     },
@@ -84,6 +84,22 @@ enum SagaBug {
         }
     },
 
+    /** A compensation runs although its saga has made it without the reply, as in preview 6. */
+    UNDONE_WITH_THE_EARLIER_STATE {
+        @Override
+        boolean lacksReply(boolean sound) {
+            return false;
+        }
+    },
+
+    /** A refusal counts as proof that nothing was written, as in preview 6. */
+    REFUSAL_NOT_UNDONE {
+        @Override
+        boolean hasWritten(boolean sound) {
+            return false;
+        }
+    },
+
     /** Two transactions read a saga before either has written it. */
     NO_LOCK_AND_NO_REVISION {
         @Override
@@ -101,6 +117,14 @@ enum SagaBug {
     }
 
     Entry entry(Entry sound, boolean undoes) {
+        return sound;
+    }
+
+    boolean lacksReply(boolean sound) {
+        return sound;
+    }
+
+    boolean hasWritten(boolean sound) {
         return sound;
     }
 

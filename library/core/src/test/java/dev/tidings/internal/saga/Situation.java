@@ -41,13 +41,13 @@ record Situation(
                         (Mail mail) -> mail.sent().step())
                 .thenComparingInt(mail -> mail.sent().attempt())
                 .thenComparing(mail -> mail.getClass().getName())
-                .thenComparing(mail -> mail instanceof Answered(var sent, var reply) ? reply.toString() : "");
+                .thenComparing(mail -> mail instanceof Answered answer ? answer.toString() : "");
 
         Sent sent();
 
-        record ToParticipant(Sent sent, int round, Command<?> command) implements Mail {}
+        record ToParticipant(Sent sent, int round, boolean lacksReply, Command<?> command) implements Mail {}
 
-        record Answered(Sent sent, Record reply) implements Mail {}
+        record Answered(Sent sent, Record reply, boolean hasWritten) implements Mail {}
 
         record Timeout(Sent sent) implements Mail {}
 

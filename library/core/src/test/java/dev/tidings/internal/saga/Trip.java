@@ -12,6 +12,8 @@ import dev.tidings.saga.Saga;
 import dev.tidings.saga.Step;
 import dev.tidings.saga.Steps;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 
 /** A saga with three steps at three participants. Each step can be refused and undone. */
 final class Trip {
@@ -54,7 +56,23 @@ final class Trip {
     @CommandType("guide.cancel")
     record CancelGuide(@Subject String trip) implements Command<Answer> {}
 
-    record State(String trip) {
+    /** @param booked the steps whose confirmations the saga has read */
+    record State(String trip, Set<String> booked) {
+
+        State(String trip) {
+            this(trip, Set.of());
+        }
+
+        State with(String step) {
+            var more = new HashSet<>(booked);
+            more.add(step);
+            return new State(trip, more);
+        }
+
+        /** A participant finds its booking only by what its reply has said. */
+        String referenceOf(String step) {
+            return booked.contains(step) ? trip : "";
+        }
 
         static State of(Wanted wanted) {
             return new State(wanted.trip());
@@ -74,9 +92,11 @@ final class Trip {
                 "train",
                 BookTrain.class,
                 s -> new BookTrain(s.trip()),
-                step -> patient(step, attempts)
+                step -> patient(step, "train", attempts)
                         .compensation(
-                                CancelTrain.class, s -> new CancelTrain(s.trip()), undo -> patient(undo, attempts)));
+                                CancelTrain.class,
+                                s -> new CancelTrain(s.referenceOf("train")),
+                                undo -> patient(undo, attempts)));
     }
 
     static <T extends Steps<State, T>> T hotel(T steps, int attempts) {
@@ -84,9 +104,11 @@ final class Trip {
                 "hotel",
                 BookHotel.class,
                 s -> new BookHotel(s.trip()),
-                step -> patient(step, attempts)
+                step -> patient(step, "hotel", attempts)
                         .compensation(
-                                CancelHotel.class, s -> new CancelHotel(s.trip()), undo -> patient(undo, attempts)));
+                                CancelHotel.class,
+                                s -> new CancelHotel(s.referenceOf("hotel")),
+                                undo -> patient(undo, attempts)));
     }
 
     static <T extends Steps<State, T>> T guide(T steps, int attempts) {
@@ -94,9 +116,11 @@ final class Trip {
                 "guide",
                 BookGuide.class,
                 s -> new BookGuide(s.trip()),
-                step -> patient(step, attempts)
+                step -> patient(step, "guide", attempts)
                         .compensation(
-                                CancelGuide.class, s -> new CancelGuide(s.trip()), undo -> patient(undo, attempts)));
+                                CancelGuide.class,
+                                s -> new CancelGuide(s.referenceOf("guide")),
+                                undo -> patient(undo, attempts)));
     }
 
     static Saga<State> oneAfterTheOther(int attempts) {
@@ -111,17 +135,18 @@ final class Trip {
         return begun().parallel(all -> guide(hotel(train(all, attempts), attempts), attempts));
     }
 
-    private static Step<State, Answer> patient(Step<State, Answer> step, int attempts) {
+    private static Step<State, Answer> patient(Step<State, Answer> step, String name, int attempts) {
         return step.timeout(Duration.ofSeconds(10))
                 .retry(Backoff.fixed(Duration.ofSeconds(1)).attempts(attempts))
                 .onReply((s, reply) -> switch (reply) {
-                    case Yes() -> Outcome.proceed(s);
+                    case Yes() -> Outcome.proceed(s.with(name));
                     case No() -> Outcome.fail(s, "full");
                 });
     }
 
     private static Compensation<State, Answer> patient(Compensation<State, Answer> undo, int attempts) {
-        return undo.timeout(Duration.ofSeconds(10))
+        return undo.onReply((s, reply) -> Outcome.proceed(s))
+                .timeout(Duration.ofSeconds(10))
                 .retry(Backoff.fixed(Duration.ofSeconds(1)).attempts(attempts));
     }
 }

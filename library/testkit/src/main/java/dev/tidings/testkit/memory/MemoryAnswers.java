@@ -30,6 +30,17 @@ final class MemoryAnswers implements Answers {
     }
 
     @Override
+    public Counted openAndCount(Connection connection, String saga, String step) throws SQLException {
+        return new Counted(open(connection, saga, step), 0);
+    }
+
+    /** This database has no tables of the application. */
+    @Override
+    public long changedRows(Connection connection) {
+        return 0;
+    }
+
+    @Override
     public void keep(Connection connection, String saga, String step, Entry entry) throws SQLException {
         MemoryConnection.write(database, connection, transaction -> {
             transaction.add(() -> entries.put(new Key(saga, step), entry));

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +28,7 @@ final class MemoryEvents implements EventLog {
     private final Map<StreamId, Long> versions = new HashMap<>();
     private final Map<AppendKey, Long> appends = new HashMap<>();
     private final Map<StreamId, StreamState> states = new HashMap<>();
+    private final Map<List<String>, Long> taggedUpTo = new HashMap<>();
 
     /** Transactions that have locked a stream or a tag. */
     private final Map<Object, MemoryTransaction> owners = new HashMap<>();
@@ -71,9 +71,30 @@ final class MemoryEvents implements EventLog {
         });
     }
 
-    /** Does nothing, because no earlier release has written to this store. */
     @Override
-    public void tagElements(Collection<String> types, Function<EventRecord, List<String>> tags) {}
+    public void beginTagging(Map<String, String> marks) {}
+
+    /** Here a tagging never ends, because a look costs nothing. */
+    @Override
+    public List<Tagging> openTaggings(Map<String, String> marks) {
+        return database.guarded(() -> marks.entrySet().stream()
+                .map(each -> new Tagging(
+                        each.getKey(),
+                        each.getValue(),
+                        taggedUpTo.getOrDefault(List.of(each.getKey(), each.getValue()), 0L)))
+                .toList());
+    }
+
+    @Override
+    public void addTags(Tagging reached, Map<Long, List<String>> tags, boolean isLast) {
+        database.guarded(() -> {
+            tags.forEach((position, more) -> events.computeIfPresent(position, (same, event) -> {
+                var all = Stream.concat(event.content().tags().stream(), more.stream());
+                return with(event, event.content().data(), all.distinct().toList());
+            }));
+            return taggedUpTo.merge(List.of(reached.type(), reached.marks()), reached.position(), Math::max);
+        });
+    }
 
     void forgetAppends(Predicate<String> isOld) {
         appends.keySet().removeIf(key -> key.id() != null && isOld.test(key.id()));
@@ -258,10 +279,11 @@ final class MemoryEvents implements EventLog {
     @Override
     public Page peek(long after, Collection<String> types, Shard shard) {
         var page = next(after, types, shard, 1);
-        return new Page(page.events().stream().map(MemoryEvents::withoutData).toList(), page.upTo());
+        return new Page(
+                page.events().stream().map(event -> with(event, "", List.of())).toList(), page.upTo());
     }
 
-    private static EventRecord withoutData(EventRecord event) {
+    private static EventRecord with(EventRecord event, String data, List<String> tags) {
         var whole = event.content();
         var content = new EventContent(
                 whole.id(),
@@ -271,7 +293,8 @@ final class MemoryEvents implements EventLog {
                 whole.time(),
                 whole.correlationId(),
                 whole.causationId(),
-                "");
+                data,
+                tags);
         return new EventRecord(event.stream(), event.version(), event.position(), content);
     }
 

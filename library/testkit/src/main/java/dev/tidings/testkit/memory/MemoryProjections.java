@@ -1,5 +1,7 @@
 package dev.tidings.testkit.memory;
 
+import static java.util.Objects.requireNonNullElseGet;
+
 import dev.tidings.ConfigurationException;
 import dev.tidings.Trouble;
 import dev.tidings.eventstore.ParkedStream;
@@ -8,6 +10,7 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.store.EventLog.EventRecord;
 import dev.tidings.internal.store.ProjectionLog;
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.Backlog;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +37,7 @@ final class MemoryProjections implements ProjectionLog {
     private final MemoryDatabase database;
     private final MemoryEvents events;
     private final TreeMap<String, Entry> entries = new TreeMap<>();
-    private final Map<String, List<Set<String>>> definitions = new HashMap<>();
+    private final Map<String, List<Defined>> definitions = new HashMap<>();
 
     MemoryProjections(MemoryDatabase database, MemoryEvents events) {
         this.database = database;
@@ -43,7 +47,8 @@ final class MemoryProjections implements ProjectionLog {
     static final class Entry {
 
         static final long NO_HALT = Long.MAX_VALUE;
-        final Registration registration;
+        Registration registration;
+        final Set<String> formerNames = new HashSet<>();
         final List<Row> shards = new ArrayList<>();
 
         private final TreeMap<String, Presence> owners = new TreeMap<>();
@@ -55,6 +60,17 @@ final class MemoryProjections implements ProjectionLog {
             this.registration = registration;
             this.isLive = isLive;
             for (int i = 0; i < registration.shards(); i++) shards.add(new Row(position));
+        }
+
+        boolean hasOrHad(String name) {
+            var version =
+                    registration.projection().substring(registration.family().length());
+            return registration.projection().equals(name)
+                    || formerNames.stream().anyMatch(former -> name.equals(former + version));
+        }
+
+        long position() {
+            return shards.stream().mapToLong(row -> row.position).max().orElse(0);
         }
 
         boolean hasParked() {
@@ -102,6 +118,8 @@ final class MemoryProjections implements ProjectionLog {
     @Override
     public void register(Registration registration) {
         guarded(() -> {
+            if (entries.values().stream().anyMatch(each -> each.formerNames.contains(registration.family())))
+                return null;
             boolean isLive = registration.isFirst()
                     && entries.values().stream()
                             .noneMatch(each ->
@@ -114,15 +132,81 @@ final class MemoryProjections implements ProjectionLog {
                         + entry.shards.size() + " shards since its first start, and the application declares "
                         + registration.shards() + ".");
             entry.isRetired = false;
+            entry.registration = registration;
             return null;
         });
+    }
+
+    @Override
+    public List<Known> known() {
+        return guarded(() -> entries.values().stream()
+                .map(entry -> new Known(
+                        entry.registration.projection(),
+                        entry.registration.family(),
+                        Set.copyOf(entry.formerNames),
+                        entry.shards.size(),
+                        entry.registration.tables(),
+                        List.copyOf(definitions.getOrDefault(entry.registration.projection(), List.of())),
+                        entry.position(),
+                        entry.isRetired,
+                        entry.owners.values().stream()
+                                .anyMatch(each -> each.until().isAfter(database.now()))))
+                .toList());
+    }
+
+    /** This database has no tables of the application. */
+    @Override
+    public boolean hasRows(String table) {
+        return false;
+    }
+
+    @Override
+    public void rename(String family, String to) {
+        database.lock();
+        try {
+            while (versionsOf(family).stream()
+                    .flatMap(entry -> entry.shards.stream())
+                    .anyMatch(row -> row.holder != null))
+                DatabaseOutage.ask(() -> {
+                    database.awaitAnEnd();
+                    return null;
+                });
+            if (versionsOf(to).isEmpty()) for (var entry : versionsOf(family)) rename(entry, to);
+        } finally {
+            database.unlock();
+        }
+    }
+
+    private List<Entry> versionsOf(String family) {
+        return entries.values().stream()
+                .filter(entry -> entry.registration.family().equals(family))
+                .toList();
+    }
+
+    private void rename(Entry entry, String to) {
+        var old = entry.registration;
+        var name = to + old.projection().substring(old.family().length());
+        entry.registration = new Registration(name, to, old.shards(), old.isFirst(), old.startsNow(), old.tables());
+        entry.formerNames.remove(to);
+        entry.formerNames.add(old.family());
+        entry.owners.clear();
+        for (var row : entry.shards) {
+            row.epoch++;
+            row.expiresAt = Instant.MIN;
+        }
+        entries.remove(old.projection());
+        entries.put(name, entry);
+        definitions.put(name, requireNonNullElseGet(definitions.remove(old.projection()), ArrayList::new));
     }
 
     @Override
     public void define(Connection connection, String projection, Set<String> types) throws SQLException {
         change(connection, () -> {
             var known = definitions.computeIfAbsent(projection, name -> new ArrayList<>());
-            if (known.isEmpty() || isNew(projection, known, types)) known.add(types);
+            var entry = entries.get(projection);
+            if (known.isEmpty()
+                    || isNew(projection, known.stream().map(Defined::types).toList(), types))
+                known.add(new Defined(types, entry == null ? 0 : entry.position()));
         });
     }
 
@@ -141,14 +225,15 @@ final class MemoryProjections implements ProjectionLog {
     private Definition definition(String projection) {
         var known = definitions.getOrDefault(projection, List.of());
         if (known.isEmpty()) throw new IllegalStateException("projection " + projection + " is not defined");
-        return new Definition(known.size(), known.getLast());
+        return new Definition(known.size(), known.getLast().types());
     }
 
     @Override
     public @Nullable Lease claim(Shard shard, Owner owner, Duration lease) {
         return guarded(() -> {
             var now = database.now();
-            var entry = entry(shard.projection());
+            var entry = entries.get(shard.projection());
+            if (entry == null) return null;
             var row = row(shard);
             var definition = definition(shard.projection());
             entry.owners.put(owner.name(), new Presence(now.plus(presence(lease)), owner.types()));
@@ -216,6 +301,7 @@ final class MemoryProjections implements ProjectionLog {
     @Override
     public @Nullable Permit hold(Connection connection, Lease lease) throws SQLException {
         return MemoryConnection.write(database, connection, transaction -> {
+            if (!entries.containsKey(lease.shard().projection())) return null;
             var row = row(lease.shard());
             if (row.holder != null && row.holder != transaction) return null;
             var entry = entry(lease.shard().projection());
@@ -303,7 +389,10 @@ final class MemoryProjections implements ProjectionLog {
     @Override
     public boolean hasApplied(String projection, StreamId stream, long version) {
         return guarded(() -> {
-            var entry = entries.get(projection);
+            var entry = entries.values().stream()
+                    .filter(each -> each.hasOrHad(projection))
+                    .findFirst()
+                    .orElse(null);
             var position = events.positionOf(stream, version);
             if (entry == null || position == null) return false;
             var row = entry.shards.get(MemoryEvents.shardOf(stream, entry.shards.size()));
@@ -349,7 +438,7 @@ final class MemoryProjections implements ProjectionLog {
         if (known.isEmpty()) return true;
         var shard = entry.shards.get(MemoryEvents.shardOf(event.stream(), entry.shards.size()));
         return event.position() > shard.position
-                && known.getLast().contains(event.content().type());
+                && known.getLast().types().contains(event.content().type());
     }
 
     Projections view() {

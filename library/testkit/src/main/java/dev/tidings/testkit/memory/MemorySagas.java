@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -44,9 +45,9 @@ final class MemorySagas extends SagasOneByOne implements Sagas {
     private final MemoryLocks<UUID> locks = new MemoryLocks<>();
     private final MemoryLocks<Key> keyLocks = new MemoryLocks<>();
     private final Map<UUID, Row> rows = new LinkedHashMap<>();
-    private final Map<Key, UUID> ids = new HashMap<>();
+    private final Map<Key, Map<String, UUID>> idsByTenant = new HashMap<>();
     private final Map<UUID, KeptSaga> uncommitted = new HashMap<>();
-    private final Map<UUID, String> contexts = new HashMap<>();
+    private final Map<UUID, Origin> origins = new HashMap<>();
 
     MemorySagas(MemoryDatabase database, MemoryOutbox outbox) {
         this.database = database;
@@ -75,28 +76,28 @@ final class MemorySagas extends SagasOneByOne implements Sagas {
     }
 
     @Override
-    public boolean begin(Connection connection, KeptSaga saga, @Nullable Entry entry, @Nullable String context)
+    public boolean begin(Connection connection, KeptSaga saga, @Nullable Entry entry, Origin origin)
             throws SQLException {
         var key = new Key(saga.name(), saga.key());
         return MemoryConnection.write(database, connection, transaction -> {
             keyLocks.take(transaction, key);
-            if (ids.containsKey(key)) return false;
+            if (rows.containsKey(saga.id()) || holderOf(key, origin.tenant()) != null) return false;
             var now = database.now();
             var log = entry == null ? List.<SagaTransition>of() : List.of(transition(now, entry, saga, null));
             uncommitted.put(saga.id(), saga);
-            if (context != null) contexts.put(saga.id(), context);
+            origins.put(saga.id(), origin);
             transaction.add(new MemoryTransaction.Change() {
                 @Override
                 public void commit() {
                     uncommitted.remove(saga.id());
-                    ids.put(key, saga.id());
+                    idsByTenant.computeIfAbsent(key, any -> new TreeMap<>()).put(origin.tenant(), saga.id());
                     rows.put(saga.id(), new Row(saga, null, null, now, now, log));
                 }
 
                 @Override
                 public void rollBack() {
                     uncommitted.remove(saga.id());
-                    contexts.remove(saga.id());
+                    origins.remove(saga.id());
                 }
             });
             return true;
@@ -105,7 +106,37 @@ final class MemorySagas extends SagasOneByOne implements Sagas {
 
     @Override
     public @Nullable String context(Connection connection, UUID id) throws SQLException {
-        return MemoryConnection.<@Nullable String>write(database, connection, transaction -> contexts.get(id));
+        return MemoryConnection.<@Nullable String>write(
+                database, connection, transaction -> originOf(id).context());
+    }
+
+    private Origin originOf(UUID id) {
+        return origins.getOrDefault(id, Origin.UNKNOWN);
+    }
+
+    private Map<String, UUID> idsOf(Key key) {
+        return idsByTenant.getOrDefault(key, Map.of());
+    }
+
+    private @Nullable UUID holderOf(Key key, String tenant) {
+        return idsOf(key).entrySet().stream()
+                .filter(each -> tenant.isEmpty()
+                        || each.getKey().isEmpty()
+                        || each.getKey().equals(tenant))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable Begun begun(Connection connection, String name, String key, String tenant) throws SQLException {
+        return MemoryConnection.<@Nullable Begun>write(database, connection, transaction -> {
+            var id = holderOf(new Key(name, key), tenant);
+            if (id == null) return null;
+            var row = requireNonNull(rows.get(id));
+            var eventId = row.log().isEmpty() ? null : row.log().getFirst().causeId();
+            return new Begun(id, row.saga().status(), eventId, originOf(id).stateHash());
+        });
     }
 
     private static SagaTransition transition(Instant now, Entry entry, KeptSaga after, @Nullable String changed) {
@@ -178,11 +209,12 @@ final class MemorySagas extends SagasOneByOne implements Sagas {
                     || !row.changed().isBefore(horizon)
                     || locks.isTaken(saga.id())) continue;
             gone.add(saga.id());
-            contexts.remove(saga.id());
+            origins.computeIfPresent(saga.id(), (id, whole) -> new Origin(null, whole.tenant(), whole.stateHash()));
             var start = row.log().isEmpty() ? null : row.log().getFirst().causeId();
             if (start != null && isOld.test(start)) {
                 rows.remove(saga.id());
-                ids.remove(new Key(saga.name(), saga.key()));
+                origins.remove(saga.id());
+                idsOf(new Key(saga.name(), saga.key())).values().remove(saga.id());
             } else {
                 var empty = new KeptSaga(
                         saga.id(),
@@ -348,7 +380,19 @@ final class MemorySagas extends SagasOneByOne implements Sagas {
     public @Nullable SagaView find(String name, String key) {
         database.lock();
         try {
-            var id = ids.get(new Key(name, key));
+            return SagaViews.onlyOne(idsOf(new Key(name, key)).values().stream()
+                    .map(id -> requireNonNull(find(id)))
+                    .toList());
+        } finally {
+            database.unlock();
+        }
+    }
+
+    @Override
+    public @Nullable SagaView find(String name, String key, String tenant) {
+        database.lock();
+        try {
+            var id = idsOf(new Key(name, key)).get(tenant);
             return id == null ? null : find(id);
         } finally {
             database.unlock();

@@ -58,6 +58,7 @@ final class SagaTimes {
                 step.round(),
                 step.uncertain(),
                 step.done(),
+                step.refused(),
                 step.sentAt(),
                 step.waitingFor(),
                 time,

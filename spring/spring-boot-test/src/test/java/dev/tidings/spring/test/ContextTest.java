@@ -153,6 +153,7 @@ class ContextTest {
                         "event_definition",
                         "event_projection",
                         "event_projector",
+                        "event_tagging",
                         "inbox_consumer",
                         "inbox_horizon",
                         "instance_trouble",

@@ -18,7 +18,6 @@ import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sequences;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
-import dev.tidings.spi.DatabaseOutage;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -27,8 +26,8 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Rows of {@code event}. */
@@ -58,12 +57,12 @@ public final class PostgresEventLog implements EventLog {
     private static final String READ_TAGGED = "{schema}.event_read_tagged(?, ?, ?, ?, ?)";
 
     private static final String STATE =
-            "select version, state from {schema}.event_state where stream_type = ? and stream_id = ? and shape = ?";
+            "select version, state, probe from {schema}.event_state where stream_type = ? and stream_id = ? and shape = ?";
 
     private static final String KEEP = """
-        insert into {schema}.event_state (stream_type, stream_id, version, shape, state) values (?, ?, ?, ?, ?)
+        insert into {schema}.event_state (stream_type, stream_id, version, shape, state, probe) values (?, ?, ?, ?, ?, ?)
         on conflict (stream_type, stream_id)
-        do update set version = excluded.version, shape = excluded.shape, state = excluded.state""";
+        do update set version = excluded.version, shape = excluded.shape, state = excluded.state, probe = excluded.probe""";
 
     private static final String READ = "{schema}.event_read(?, ?, ?, ?)";
 
@@ -124,9 +123,18 @@ public final class PostgresEventLog implements EventLog {
     }
 
     @Override
-    public void tagElements(Collection<String> types, Function<EventRecord, List<String>> tags) {
-        DatabaseOutage.ask(
-                () -> database.transactPatiently(transaction -> ElementTags.add(transaction, schema, types, tags)));
+    public void beginTagging(Map<String, String> marks) {
+        database.ask(connection -> new Taggings(schema).begin(connection, marks));
+    }
+
+    @Override
+    public List<Tagging> openTaggings(Map<String, String> marks) {
+        return database.ask(connection -> new Taggings(schema).open(connection, marks));
+    }
+
+    @Override
+    public void addTags(Tagging reached, Map<Long, List<String>> tags, boolean isLast) {
+        database.askPatiently(connection -> new Taggings(schema).add(connection, reached, tags, isLast));
     }
 
     /** Needs no commit of its own, because only the last statement of an append writes events. */
@@ -261,7 +269,9 @@ public final class PostgresEventLog implements EventLog {
             statement.setString(2, stream.id());
             statement.setString(3, shape);
             try (var row = statement.executeQuery()) {
-                return row.next() ? new StreamState(row.getLong("version"), shape, row.getString("state")) : null;
+                return row.next()
+                        ? new StreamState(row.getLong("version"), shape, row.getString("state"), row.getString("probe"))
+                        : null;
             }
         }
     }
@@ -274,6 +284,7 @@ public final class PostgresEventLog implements EventLog {
             statement.setLong(3, state.version());
             statement.setString(4, state.shape());
             statement.setString(5, state.text());
+            statement.setString(6, state.probe());
             statement.executeUpdate();
         }
     }

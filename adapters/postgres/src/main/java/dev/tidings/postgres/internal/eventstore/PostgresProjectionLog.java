@@ -38,6 +38,8 @@ public final class PostgresProjectionLog implements ProjectionLog {
 
     private static final String DEFINE = "select {schema}.event_projection_define(?, ?)";
 
+    private static final String RENAME = "select {schema}.event_projection_rename(?, ?)";
+
     private static final String CLAIM = KnownServers.in("""
         select {server} as server, c.*
           from (select) one left join {schema}.event_projection_claim(?, ?, ?, ?, ? * interval '1 millisecond') c on true""");
@@ -93,7 +95,9 @@ public final class PostgresProjectionLog implements ProjectionLog {
         select exists (select from (values (?::text, ?::text, ?::text, ?::bigint)) wanted (name, type, id, version)
                         cross join {schema}.event_read(wanted.type, wanted.id, wanted.version - 1, 1) e
                          join {schema}.event_projection p on p.shard = {schema}.event_shard(e.stream_type, e.stream_id, p.shards)
-                        where p.name = wanted.name and e.version = wanted.version and p.position >= e.position
+                        where (p.name = wanted.name or regexp_replace(wanted.name, '\\.v\\d+$', '') = any(p.former_names)
+                               and substring(wanted.name from '\\.v\\d+$') is not distinct from substring(p.name from '\\.v\\d+$'))
+                          and e.version = wanted.version and p.position >= e.position
                           and not exists (select from {schema}.event_parked l
                                            where l.projection = p.name and l.shard = p.shard and l.stream_type = e.stream_type
                                              and l.stream_id = e.stream_id and l.version <= e.version))""";
@@ -151,6 +155,21 @@ public final class PostgresProjectionLog implements ProjectionLog {
             throw new ConfigurationException("Projection " + registration.projection() + " has " + shards
                     + " shards since its first start, and the application declares " + registration.shards()
                     + ". Declare " + shards + ", or give the projection another version.");
+    }
+
+    @Override
+    public List<Known> known() {
+        return database.ask(new KnownProjections(schema)::all);
+    }
+
+    @Override
+    public boolean hasRows(String table) {
+        return database.ask(connection -> KnownProjections.hasRows(connection, table));
+    }
+
+    @Override
+    public void rename(String family, String to) {
+        database.askPatiently(connection -> SqlTexts.strings(connection, schema.in(RENAME), family, to));
     }
 
     @Override

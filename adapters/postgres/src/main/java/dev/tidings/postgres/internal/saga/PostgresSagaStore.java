@@ -34,7 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresSagaStore implements SagaStore {
 
     private static final String BEGIN =
-            "select {schema}.saga_begin(?, ?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?, ?)";
+            "select {schema}.saga_begin(?, ?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?, ?, ?, ?)";
+
+    private static final String BEGUN = "select * from {schema}.saga_begun(?, ?, ?)";
 
     private static final String CONTEXT = "select context from {schema}.saga_find(?::uuid)";
 
@@ -86,6 +88,7 @@ public final class PostgresSagaStore implements SagaStore {
 
     private final Database database;
     private final String begin;
+    private final String begun;
     private final String context;
     private final String lock;
     private final String lockAll;
@@ -102,6 +105,7 @@ public final class PostgresSagaStore implements SagaStore {
     public PostgresSagaStore(Database database, Schema schema) {
         this.database = database;
         this.begin = schema.in(BEGIN);
+        this.begun = schema.in(BEGUN);
         this.context = schema.in(CONTEXT);
         this.lock = schema.in(LOCK);
         this.lockAll = schema.in(LOCK_ALL);
@@ -116,7 +120,7 @@ public final class PostgresSagaStore implements SagaStore {
     }
 
     @Override
-    public boolean begin(Connection transaction, KeptSaga saga, @Nullable Entry entry, @Nullable String context)
+    public boolean begin(Connection transaction, KeptSaga saga, @Nullable Entry entry, Origin origin)
             throws SQLException {
         try (var statement = transaction.prepareStatement(begin)) {
             int i = 0;
@@ -128,8 +132,27 @@ public final class PostgresSagaStore implements SagaStore {
             statement.setString(++i, saga.correlationId());
             i = bindCause(statement, i, entry);
             statement.setString(++i, entry == null ? null : entry.steps());
-            statement.setString(++i, context);
+            statement.setString(++i, origin.context());
+            statement.setString(++i, origin.tenant());
+            statement.setLong(++i, origin.stateHash());
             return isTrue(statement);
+        }
+    }
+
+    @Override
+    public @Nullable Begun begun(Connection transaction, String name, String key, String tenant) throws SQLException {
+        try (var statement = transaction.prepareStatement(begun)) {
+            statement.setString(1, name);
+            statement.setString(2, key);
+            statement.setString(3, tenant);
+            try (var row = statement.executeQuery()) {
+                if (!row.next()) return null;
+                return new Begun(
+                        row.getObject("id", UUID.class),
+                        SagaStatus.valueOf(row.getString("status")),
+                        row.getString("event_id"),
+                        row.getLong("state_hash"));
+            }
         }
     }
 

@@ -64,9 +64,18 @@ public final class PostgresSagas implements Sagas {
 
     @Override
     public @Nullable SagaView find(String name, String key) {
-        return first(byKey, statement -> {
+        return SagaViews.onlyOne(views(byKey + " limit 2", statement -> {
             statement.setString(1, name);
             statement.setString(2, key);
+        }));
+    }
+
+    @Override
+    public @Nullable SagaView find(String name, String key, String tenant) {
+        return first(byKey + " where tenant = ?", statement -> {
+            statement.setString(1, name);
+            statement.setString(2, key);
+            statement.setString(3, tenant);
         });
     }
 

@@ -54,7 +54,8 @@ public final class MigrationScripts {
             "V35__followers.sql",
             "V36__starts.sql",
             "V37__healing.sql",
-            "V38__owners_and_contents.sql");
+            "V38__owners_and_contents.sql",
+            "V39__tenants_and_definitions.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

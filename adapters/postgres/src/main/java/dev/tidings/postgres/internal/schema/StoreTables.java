@@ -33,6 +33,7 @@ public final class StoreTables {
             "event_projector",
             "event_parked",
             "event_tag",
+            "event_tagging",
             "event_state",
             "personal_key",
             "instance_trouble",

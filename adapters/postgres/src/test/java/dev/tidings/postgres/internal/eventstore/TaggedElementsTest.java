@@ -51,12 +51,13 @@ class TaggedElementsTest {
         book(before, "A1", "A1", "row 2, left");
         book(before, "B1", "B1");
         world.execute("delete from {schema}.event_tag where tag not like 'seat:[%'");
+        world.execute("delete from {schema}.event_tagging");
         world.execute("update {schema}.event set data = 'unreadable' where data like '%B1%'");
 
         assertThat(book(start(), "row 2, left", "row 2, left")).isFalse();
 
         assertThat(world.texts("select tag from {schema}.event_tag where tag not like 'seat:[%'"))
-                .containsExactlyInAnyOrder("seat:A1", "seat:row 2, left", "seat:B1");
+                .containsExactlyInAnyOrder("seat:A1", "seat:row 2, left");
     }
 
     @Test

@@ -99,7 +99,7 @@ class SagaRowTest {
 
     private void begin(Instant due) throws SQLException {
         try (var connection = transaction()) {
-            store().begin(connection, kept(0, due), null, null);
+            store().begin(connection, kept(0, due), null, SagaStore.Origin.UNKNOWN);
             connection.commit();
         }
     }

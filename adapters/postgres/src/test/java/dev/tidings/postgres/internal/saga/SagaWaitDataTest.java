@@ -91,18 +91,6 @@ class SagaWaitDataTest {
         assertThat(reviews.end("o1")).isEqualTo("COMPLETED acme");
     }
 
-    @Test
-    void a_start_whose_key_another_tenant_has_taken_is_parked() {
-        var saga = Orders.begun(1)
-                .waitFor("review", OrderState::order, wait -> approval(wait).within("tenant"));
-        var orders = world.start(application -> application.saga(saga).propagate("tenant"));
-
-        for (var tenant : List.of("acme", "globex")) orders.publisher().publish(new Placed("o1", 1, false), of(tenant));
-
-        await().until(() -> world.deadLetters() == 1);
-        assertThat(world.text("select detail from {schema}.unhandled")).contains("for another tenant");
-    }
-
     @EventType("review.signed")
     record Signed(
             @Subject String person, String order, @Personal String name) {}

@@ -151,6 +151,7 @@ class OneStopTest {
         try (var connection = world.dataSource().getConnection()) {
             assertThat(world.store().sagaStore().context(connection, id)).isEqualTo("region=eu&tenant=a%22b");
         }
+        assertThat(world.text("select tenant from {schema}.saga")).isEqualTo("a\"b");
         assertThat(world.texts("select step from {schema}.saga_participation")).containsExactly("reserve");
     }
 

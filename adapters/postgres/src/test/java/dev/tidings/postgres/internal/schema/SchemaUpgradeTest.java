@@ -234,10 +234,10 @@ class SchemaUpgradeTest {
 
         world.postgresStore().migrate();
 
-        var goods = new KeptProgress.Step("goods", "DONE", 1, 0, 0, false, true, null, null, null, false);
+        var goods = new KeptProgress.Step("goods", "DONE", 1, 0, 0, false, true, false, null, null, null, false);
         var sent = Instant.ofEpochSecond(1, 999_999_999);
         var money = new KeptProgress.Step(
-                "money", "COMPENSATING", 3, 2, 1, true, false, sent, waitsFor, sent.plusNanos(1), true);
+                "money", "COMPENSATING", 3, 2, 1, true, false, false, sent, waitsFor, sent.plusNanos(1), true);
         assertThat(StoredProgress.read(world.text("select progress::text from {schema}.saga")))
                 .isEqualTo(new KeptProgress(
                         true, Instant.ofEpochSecond(1_000_000_000, 1), "a +\uFFFDü", "", List.of(goods, money)));

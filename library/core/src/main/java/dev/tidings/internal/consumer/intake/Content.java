@@ -1,9 +1,9 @@
 package dev.tidings.internal.consumer.intake;
 
-import dev.tidings.internal.personal.Fingerprints;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Message;
+import dev.tidings.internal.personal.Fingerprints;
 import dev.tidings.spi.UnknownTypeException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param personal null unless the message has decrypted data, which an erasure outdates
  */
 public record Content(
-        @Nullable Message<?> message, @Nullable Throwable failure, @Nullable Fingerprints personal) {
+        @Nullable Message<?> message,
+        @Nullable Throwable failure,
+        @Nullable Fingerprints personal) {
 
     Content(@Nullable Message<?> message, @Nullable Throwable failure) {
         this(message, failure, null);

@@ -1,8 +1,8 @@
 package dev.tidings.internal.consumer.intake;
 
-import dev.tidings.internal.personal.Fingerprints;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tidings.internal.personal.Fingerprints;
 import dev.tidings.internal.text.JsonValue;
 import dev.tidings.spi.PersonalCipher;
 import java.math.BigDecimal;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Tells two messages with one id apart. It has four hashes of 16 bits: of the type, of the values, of their order within
  * lists, and of the encrypted values. A hash is 0 if it is unknown. The inbox stores it, so it must never change.
  */
-final class ContentHash {
+public final class ContentHash {
 
     private static final int BITS = 16;
     private static final long ONE_PART = (1L << BITS) - 1;
@@ -29,7 +29,7 @@ final class ContentHash {
     private ContentHash() {}
 
     /** Ignores white space, the spelling and the order of members, nulls and trailing zeros. */
-    static long of(String type, @Nullable String json, @Nullable Fingerprints personal) {
+    public static long of(String type, @Nullable String json, @Nullable Fingerprints personal) {
         long ofType = part(hash(type)) << TYPE;
         if (json == null) return ofType;
         long values = 0;
@@ -55,11 +55,11 @@ final class ContentHash {
     }
 
     /** Returns the hash for a reader of sets, whose elements a sender writes in any order. */
-    static long inAnyOrder(long hash) {
+    public static long inAnyOrder(long hash) {
         return hash & ~(ONE_PART << ORDER);
     }
 
-    static boolean mayBeEqual(long one, long other) {
+    public static boolean mayBeEqual(long one, long other) {
         for (int at = 0; at < Long.SIZE; at += BITS) {
             long left = (one >>> at) & ONE_PART;
             long right = (other >>> at) & ONE_PART;

@@ -13,7 +13,6 @@ import dev.tidings.internal.subscription.HandledTypes;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;
-import dev.tidings.spi.MessageFormat;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;

@@ -1,10 +1,10 @@
 package dev.tidings.internal.consumer.intake;
 
-import dev.tidings.internal.personal.Fingerprints;
 import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.codec.Codecs;
+import dev.tidings.internal.personal.Fingerprints;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.store.Claimed;

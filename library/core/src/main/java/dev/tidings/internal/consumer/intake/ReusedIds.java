@@ -1,6 +1,5 @@
 package dev.tidings.internal.consumer.intake;
 
-import dev.tidings.internal.text.DataValues;
 import static dev.tidings.internal.consumer.intake.UnhandledCopies.fromStore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,6 +11,7 @@ import dev.tidings.internal.store.DeduplicationResult;
 import dev.tidings.internal.store.Inbox;
 import dev.tidings.internal.store.InboxKey;
 import dev.tidings.internal.store.UnhandledMessage;
+import dev.tidings.internal.text.DataValues;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;

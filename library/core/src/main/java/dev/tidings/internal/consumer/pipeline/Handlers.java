@@ -12,6 +12,7 @@ import dev.tidings.internal.subscription.Route;
 import dev.tidings.internal.subscription.RoutePattern;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageTypes;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -30,17 +31,25 @@ public final class Handlers {
      * A handler of a sealed interface handles each record below it.
      *
      * @param answers null if no command is answered
+     * @param all the types of the application
      */
     public Handlers(
-            HandledTypes types, QueueSubscription subscription, @Nullable Answers answers, MessageFormat format) {
+            HandledTypes types,
+            QueueSubscription subscription,
+            @Nullable Answers answers,
+            MessageFormat format,
+            MessageTypes all) {
         this.types = types;
         var shared = new IdentityHashMap<Handling, Handling.Bound>(); // so that one list holds all types of its handler
         subscription.handlings().forEach((key, handling) -> {
-            byType.put(key, shared.computeIfAbsent(handling, each -> each.with(answers, format)));
+            byType.put(key, shared.computeIfAbsent(handling, each -> each.with(answers, format, all)));
             var ofList = handling.listHandler();
             if (ofList != null) ofLists.put(key, ofList);
         });
-        subscription.handlers().byPattern().forEach((pattern, each) -> byPattern.put(pattern, each.with(null, format)));
+        subscription
+                .handlers()
+                .byPattern()
+                .forEach((pattern, each) -> byPattern.put(pattern, each.with(null, format, all)));
     }
 
     boolean takeLists() {
