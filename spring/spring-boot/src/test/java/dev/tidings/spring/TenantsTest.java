@@ -215,7 +215,7 @@ class TenantsTest {
             }
         };
         pool.setDataSource(database.another());
-        var projection = Projection.named(tenant).on(LogWritten.class, (event, tx) -> {
+        var projection = Projection.named(tenant).formerly().on(LogWritten.class, (event, tx) -> {
             if (tenant.equals(TENANT.get())) berth(tx);
         });
         var application =
@@ -240,6 +240,7 @@ class TenantsTest {
         var tick =
                 Recurring.of("watch", "* * * * * *", ZoneOffset.UTC, LogWritten.class, time -> new LogWritten("tick"));
         var projection = Projection.named("ships")
+                .formerly()
                 .on(ShipSighted.class, (event, tx) -> tx.publish(new LogWritten("projected for " + TENANT.get())));
         var saga = Saga.named("voyage", 1, Voyage.class)
                 .startedBy(ShipSighted.class, ShipSighted::ship, sighted -> new Voyage(sighted.name()))
@@ -272,7 +273,7 @@ class TenantsTest {
         var once = Backoff.fixed(Duration.ofMillis(20)).attempts(1);
         var subscription =
                 Subscription.of("nobody.queue").formerly().retry(once).on(ShipLost.class, (message, tx) -> {});
-        var projection = Projection.named("losses").retry(once).on(ShipLost.class, (event, tx) -> {});
+        var projection = Projection.named("losses").formerly().retry(once).on(ShipLost.class, (event, tx) -> {});
         withoutDefaultTenant()
                 .withBean(Subscription.class, () -> subscription)
                 .withBean(Projection.class, () -> projection)

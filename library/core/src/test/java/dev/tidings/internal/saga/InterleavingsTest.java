@@ -45,12 +45,21 @@ class InterleavingsTest {
     @Test
     @Tag("faults")
     void h14_a_saga_ends_well_in_every_order() {
-        Arrays.asList(null, "train", "hotel", "guide").parallelStream().forEach(full -> {
-            tell("one after the other", full, explore(Trip.oneAfterTheOther(1), full, ONE_OF_EACH));
-            if (FAR) tell("with a second attempt", full, explore(Trip.oneAfterTheOther(2), full, NOTHING));
-            tell("with a deadline", full, explore(hurried(Trip.oneAfterTheOther(1)), full, ONE_TWICE));
-            tell("all at once", full, explore(Trip.allAtOnce(1), full, NOTHING));
-        });
+        exploreAll("hotel");
+        tell("with a deadline", null, explore(hurried(Trip.oneAfterTheOther(1)), null, ONE_TWICE));
+    }
+
+    @Test
+    @Tag("release-large")
+    void a_saga_ends_well_whichever_participant_refuses() {
+        Arrays.asList(null, "train", "guide").parallelStream().forEach(InterleavingsTest::exploreAll);
+    }
+
+    private static void exploreAll(@Nullable String full) {
+        tell("one after the other", full, explore(Trip.oneAfterTheOther(1), full, ONE_OF_EACH));
+        if (FAR) tell("with a second attempt", full, explore(Trip.oneAfterTheOther(2), full, NOTHING));
+        tell("with a deadline", full, explore(hurried(Trip.oneAfterTheOther(1)), full, ONE_TWICE));
+        tell("all at once", full, explore(Trip.allAtOnce(1), full, NOTHING));
     }
 
     private static Saga<Trip.State> hurried(Saga<Trip.State> saga) {

@@ -11,6 +11,7 @@ import dev.tidings.postgres.fixtures.Orders.Confirmed;
 import dev.tidings.postgres.fixtures.Orders.Rejected;
 import dev.tidings.postgres.fixtures.Orders.ReserveGoods;
 import dev.tidings.postgres.fixtures.World;
+import dev.tidings.saga.Outcome;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +42,9 @@ class SagaDeadlineTest {
                         "goods",
                         ReserveGoods.class,
                         s -> new ReserveGoods(s.order(), s.quantity()),
-                        step -> step.timeout(Orders.ENDLESS_PATIENCE).readOnly()));
+                        step -> step.onReply((s, reply) -> Outcome.proceed(s))
+                                .timeout(Orders.ENDLESS_PATIENCE)
+                                .readOnly()));
         IntStream.range(0, ANSWERED).forEach(n -> OrderServices.place(orders, "o" + n, 1));
         await().until(() -> world.broker().waiting(REPLIES) == ANSWERED);
         goods.close();

@@ -11,6 +11,7 @@ import dev.tidings.postgres.fixtures.Orders;
 import dev.tidings.postgres.fixtures.Orders.OrderState;
 import dev.tidings.postgres.fixtures.Orders.ReserveGoods;
 import dev.tidings.postgres.fixtures.World;
+import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.saga.SagaStatus;
@@ -86,7 +87,8 @@ class SagaStepsChangedTest {
                         name,
                         ReserveGoods.class,
                         s -> new ReserveGoods(s.order(), s.quantity()),
-                        step -> step.timeout(Orders.ENDLESS_PATIENCE)
+                        step -> step.onReply((s, reply) -> Outcome.proceed(s))
+                                .timeout(Orders.ENDLESS_PATIENCE)
                                 .compensation(Orders.ReleaseGoods.class, s -> new Orders.ReleaseGoods(s.order())));
     }
 }

@@ -171,7 +171,9 @@ class SagaTest {
                         "goods",
                         ReserveGoods.class,
                         s -> new ReserveGoods(s.order(), 1),
-                        step -> step.irreversible().timeout(Orders.PATIENCE))
+                        step -> step.onReply((s, reply) -> Outcome.proceed(s))
+                                .irreversible()
+                                .timeout(Orders.PATIENCE))
                 .local("bookkeeping", (s, tx) -> {
                     begun.countDown();
                     await().until(() -> mayEnd.getCount() == 0);
