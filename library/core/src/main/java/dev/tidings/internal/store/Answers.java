@@ -16,7 +16,7 @@ public interface Answers {
     /** Opens an entry as {@link #open} does, and reads {@link #changedRows} in the same round trip. */
     Counted openAndCount(Connection transaction, String saga, String step) throws SQLException;
 
-    /** Returns a number that changes whenever this transaction inserts, updates or deletes a row of any table. */
+    /** Returns a number that changes whenever this transaction inserts, updates or deletes a row of the application. */
     long changedRows(Connection transaction) throws SQLException;
 
     /** An entry, and the {@link #changedRows} when it was opened. */

@@ -4,7 +4,6 @@ import dev.tidings.internal.store.Answers;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
 import dev.tidings.postgres.internal.jdbc.Jsonb;
 import dev.tidings.postgres.internal.jdbc.Schema;
-import dev.tidings.postgres.internal.jdbc.SqlTexts;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -20,17 +19,8 @@ public final class PostgresAnswers implements Answers {
     private static final String OPEN =
             "select begun, done_type, done, undone_type, undone, round from {schema}.saga_participation_lock(?, ?)";
 
-    /**
-     * A lock on a row does not count, and neither does an update that finds none. The sum may include earlier transactions
-     * of the session, so only a difference within one transaction has a meaning. Lower ids belong to PostgreSQL itself.
-     */
-    private static final String CHANGED_ROWS = """
-        select coalesce(sum(pg_stat_get_xact_tuples_inserted(oid) + pg_stat_get_xact_tuples_updated(oid)
-                            + pg_stat_get_xact_tuples_deleted(oid)), 0)::bigint as changed_rows
-          from pg_catalog.pg_class where oid >= 16384 and relkind = 'r' and relpersistence <> 't'""";
-
     private static final String OPEN_AND_COUNT =
-            "select * from (" + CHANGED_ROWS + ") counted left join (" + OPEN + ") entry on true";
+            "select * from (" + ChangedRows.IN_KNOWN_TABLES + ") counted left join (" + OPEN + ") entry on true";
 
     private static final String KEEP = """
         insert into {schema}.saga_participation (saga, step, begun, done_type, done, undone_type, undone, round)
@@ -42,10 +32,12 @@ public final class PostgresAnswers implements Answers {
     private final String open;
     private final String openAndCount;
     private final String keep;
+    private final ChangedRows changed;
 
     public PostgresAnswers(Schema schema) {
         this.open = schema.in(OPEN);
         this.openAndCount = schema.in(OPEN_AND_COUNT);
+        this.changed = new ChangedRows(schema);
         this.keep = schema.in(KEEP);
     }
 
@@ -62,9 +54,11 @@ public final class PostgresAnswers implements Answers {
 
     @Override
     public Counted openAndCount(Connection transaction, String saga, String step) throws SQLException {
+        var tables = changed.tables(transaction);
         try (var statement = transaction.prepareStatement(openAndCount)) {
-            statement.setString(1, saga);
-            statement.setString(2, step);
+            statement.setString(1, tables);
+            statement.setString(2, saga);
+            statement.setString(3, step);
             try (var row = statement.executeQuery()) {
                 row.next();
                 return new Counted(entry(row), row.getLong("changed_rows"));
@@ -74,7 +68,7 @@ public final class PostgresAnswers implements Answers {
 
     @Override
     public long changedRows(Connection transaction) throws SQLException {
-        return Long.parseLong(SqlTexts.strings(transaction, CHANGED_ROWS).getFirst());
+        return changed.inAllTables(transaction);
     }
 
     /** A row of nulls gives the empty entry. */
