@@ -32,8 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A decision gets the state that the stored events give. */
 class ChangedDecidersTest {
 
-    private static final BiFunction<Long, Coin, Long> SUM = (sum, coin) -> sum + coin.cents();
-
     @RegisterExtension
     final World world = new World();
 
@@ -41,6 +39,10 @@ class ChangedDecidersTest {
 
     private Tidings start() {
         return world.start(application -> application.types(Coin.class));
+    }
+
+    private static long sum(long before, Coin coin) {
+        return before + coin.cents();
     }
 
     record Cart(List<Integer> items) {}
@@ -101,7 +103,7 @@ class ChangedDecidersTest {
                 IntStream.range(0, 1_000)
                         .mapToObj(i -> new Added(i > 100 && i % 2 == 0 ? 1 : i % 2 * 2))
                         .toList());
-        Coins.handle(tidings, Coins.decider(1, SUM, seen), new Added(0));
+        Coins.handle(tidings, Coins.decider(1, ChangedDecidersTest::sum, seen), new Added(0));
 
         Coins.handle(
                 tidings,
@@ -117,7 +119,7 @@ class ChangedDecidersTest {
         var withBonus = Coins.decider(5, (sum, coin) -> sum + coin.cents() + 2, seen);
         for (int i = 0; i < 10; i++) Coins.handle(tidings, withBonus, new Added(30));
 
-        Coins.handle(tidings, Coins.decider(5, SUM, seen), new Added(0));
+        Coins.handle(tidings, Coins.decider(5, ChangedDecidersTest::sum, seen), new Added(0));
 
         assertThat(seen).hasValue(300);
     }
@@ -128,7 +130,7 @@ class ChangedDecidersTest {
         Coins.append(tidings, Collections.nCopies(400, new Added(1)));
         Coins.append(tidings, List.of(new Spent(1), new Added(50)));
         Coins.append(tidings, Collections.nCopies(549, new Added(1)));
-        var first = Coins.decider(1, SUM, seen);
+        var first = Coins.decider(1, ChangedDecidersTest::sum, seen);
         List<BiFunction<Long, Coin, Long>> edits = List.of(
                 (sum, coin) -> coin instanceof Spent ? sum - coin.cents() : sum + coin.cents(),
                 (sum, coin) -> sum + Math.min(coin.cents(), 48),
@@ -148,7 +150,7 @@ class ChangedDecidersTest {
     void after_a_deployment_a_load_reads_few_of_a_hundred_thousand_events() {
         var before = start();
         for (int i = 0; i < 100; i++) Coins.append(before, Collections.nCopies(1_000, new Added(i)));
-        Coins.handle(before, Coins.decider(100, SUM, seen), new Added(0));
+        Coins.handle(before, Coins.decider(100, ChangedDecidersTest::sum, seen), new Added(0));
         var calls = new AtomicInteger();
         var deployed = Coins.decider(
                 100,
