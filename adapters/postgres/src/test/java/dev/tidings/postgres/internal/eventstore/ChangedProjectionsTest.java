@@ -121,6 +121,18 @@ class ChangedProjectionsTest {
     }
 
     @Test
+    void a_live_version_that_has_left_the_code_is_reported() throws Exception {
+        apply(start(named("sums")), "sums", new Added(1)).close();
+        world.execute("update {schema}.event_projector set expires_at = now() - interval '5 minutes'");
+
+        var tidings = apply(start(named("sums").version(2).ownTarget()), "sums.v2", new Added(2));
+
+        await().untilAsserted(() -> assertThat(tidings.troubles())
+                .anyMatch(each ->
+                        each.code().equals("projection-stopped") && each.name().equals("sums")));
+    }
+
+    @Test
     void another_table_or_number_of_shards_needs_another_version() {
         apply(start(named("sums").table("sums", world.schema() + ".effect")), "sums", new Added(1))
                 .close();

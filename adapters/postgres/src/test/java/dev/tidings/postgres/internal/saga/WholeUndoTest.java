@@ -239,6 +239,24 @@ class WholeUndoTest {
     }
 
     @Test
+    void a_refusal_after_an_intent_is_compensated_although_its_transaction_has_no_write() {
+        place(
+                goods(Orders.begun(1), step -> step),
+                Subscription.of("goods.queue")
+                        .answerWithIntent(ReserveGoods.class, (message, tx) -> {}, (message, tx) -> {
+                            world.execute(HOLD);
+                            return new ReserveGoods.OutOfStock(0);
+                        })
+                        .answer(ReleaseGoods.class, (message, tx) -> {
+                            run(tx, "delete from {schema}.effect");
+                            return new Released();
+                        }));
+
+        assertThat(reviews.end("o1")).isEqualTo("COMPENSATED no lamps");
+        assertThat(world.texts(HELD)).isEmpty();
+    }
+
+    @Test
     void the_rows_of_a_harmless_refusal_stay() {
         place(goods(Orders.begun(1), Step::harmlessRefusals), refusingAfter(HOLD));
 
